@@ -1,5 +1,5 @@
-// Administrator operations on users, the coin supply and bonus allowances. Each one is recorded in
-// the audit log.
+// Administrator operations on the coin supply and bonus allowances. Each one is recorded in the
+// audit log, and becomes a proposal if it exceeds the administrator's approval limit.
 #pragma once
 
 #include <wallet/payments/admin_context.hpp>
@@ -8,23 +8,21 @@
 
 namespace otento::payments {
 
-/// Changes a user's role or enabled state and returns the updated user.
-[[nodiscard]] Outcome<User> change_user(const AdminContext& context, const std::string& id,
-                                        const UserUpdate& change);
-
-/// Mints coins for a user or burns a user's coins, depending on `kind`. An amount above the
-/// approval limit creates a proposal instead of a payment.
+/// Mints coins for a user or burns a user's coins, depending on `kind`.
 /// @param amount_text  The amount as the administrator typed it.
+/// @param message      An explanation that the user sees in their history.
 [[nodiscard]] Outcome<Submission> change_supply(const AdminContext& context, Kind kind,
                                                 const std::string& user_id,
-                                                std::string_view amount_text);
+                                                std::string_view amount_text,
+                                                const std::string& message = {});
 
 /// Submits a call to the coin contract that starts a new bonus allowance period, pauses all coin
 /// movements or resumes them, depending on `kind`.
 [[nodiscard]] Outcome<Submission> control_coin(const AdminContext& context, Kind kind);
 
 /// Sets the bonus allowance of the given users, or of all active users if `user_ids` has no value.
-/// Creates one payment for every RECIPIENTS_MAX users.
+/// Creates one payment for every RECIPIENTS_MAX users. Bonuses mint coins, so the sum of the
+/// allowances counts against the approval limit.
 /// @param amount_text  The allowance for each user, as the administrator typed it.
 [[nodiscard]] Outcome<Submission> grant_allowances(
     const AdminContext& context, const std::optional<std::vector<std::string>>& user_ids,

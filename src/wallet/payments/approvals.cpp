@@ -2,150 +2,234 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
+#include <wallet/payments/payroll.hpp>
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace otento::payments {
 namespace {
 
-/// The stored kind of a proposal to raise the approval limit.
-constexpr std::string_view LIMIT_PROPOSAL = "limit";
-
-constexpr std::string_view INSERT_PROPOSAL = R"(
-    INSERT INTO proposals(id, person, kind, receiver, amount, at_ms)
-    VALUES ($1, $2, $3, $4, $5, $6)
-    ON CONFLICT DO NOTHING)";
-
-constexpr std::string_view SELECT_PROPOSALS = R"(
-    SELECT q.id, q.person, p.name, q.kind, r.name, q.amount, q.at_ms
-    FROM proposals q
-    LEFT JOIN people p ON p.id = q.person
-    LEFT JOIN people r ON r.id = q.receiver
-    ORDER BY q.at_ms)";
-
-/// The mint, burn or approval limit change that one administrator proposes for another to approve.
-struct ProposalTerms {
-    std::string kind{};
-    /// The ID of the user to mint coins for or burn coins from. Empty if the proposal changes the
-    /// approval limit.
-    std::string user_id{};
-    uint256 amount{};
-};
-
-/// Returns the approval limit, or nothing if none has been set.
-Outcome<std::optional<uint256>> read_approval_limit(sql::Database& database) {
-    TRY(const std::string text, read_metadata(database, APPROVAL_LIMIT_KEY));
-    return text.empty() ? std::nullopt : std::optional(uint256::parse(text).value_or(uint256{}));
-}
-
-/// Derives a proposal's ID from the request, so that a retry with the same idempotency key finds
-/// the same proposal. The hash input must not change between releases.
-std::string make_proposal_id(const AdminContext& context, const ProposalTerms& terms) {
+/// Derives an ID from the request, so that a retry with the same idempotency key finds the same
+/// proposal or audit event. The hash input must not change between releases.
+std::string make_request_id(const AdminContext& context, const Action& action,
+                            std::string_view selection) {
     if (context.idempotency_key.empty()) {
         return new_id();
     }
-    const Hash hash = crypto::keccak256(
-        bytes_of(fmt::format("{}\n{}\n{}\n{}\n{}", context.admin.id, context.idempotency_key,
-                             terms.kind, terms.amount.to_decimal(), terms.user_id)));
+    const Hash hash = crypto::keccak256(bytes_of(fmt::format(
+        "{}\n{}\n{}\n{}\n{}{}{}", context.admin.id, context.idempotency_key, action.kind,
+        action.amount.to_decimal(), selection, action.note.empty() ? "" : "\n", action.note)));
     return to_hex(BytesView(hash).first(16));
 }
 
-/// Returns the payment request that carries out a proposed mint or burn. Its idempotency key is
-/// derived from the proposal ID and shared by all administrators, so the proposal executes only
-/// once.
-PaymentRequest request_for_proposal(const std::string& id, const ProposalTerms& terms) {
-    return {.kind = terms.kind == to_string(Kind::mint) ? Kind::mint : Kind::burn,
-            .users = {terms.user_id},
-            .amount = terms.amount,
-            .idempotency_key = "proposal " + id,
-            .shared_by_admins = true};
+/// Returns the result of a request that was already proposed or carried out.
+Outcome<std::optional<Submission>> find_repeated_request(sql::Database& database,
+                                                         const std::string& id) {
+    TRY(const auto proposal, find_proposal(database, id));
+    if (proposal) {
+        return std::optional(Submission{.proposal_id = id});
+    }
+    return find_earlier_result(database, id);
 }
 
-Outcome<Submission> store_proposal(const AdminContext& context, const std::string& id,
-                                   const ProposalTerms& terms) {
-    TRY_VOID(context.database.run(INSERT_PROPOSAL,
-                                  {id, context.admin.id, terms.kind, terms.user_id,
-                                   terms.amount.to_decimal(), static_cast<int64_t>(now_ms())}));
-    return Submission{.proposal_id = id};
+/// Returns the payment requests for an action: one, or one for every RECIPIENTS_MAX allowances.
+std::vector<PaymentRequest> requests_for(Kind kind, const Action& action,
+                                         std::span<const std::string> user_ids,
+                                         const std::string& key, bool shared_by_admins) {
+    std::vector<PaymentRequest> out;
+    do {
+        const auto part = user_ids.first(std::min<size_t>(user_ids.size(), RECIPIENTS_MAX));
+        user_ids = user_ids.subspan(part.size());
+        out.push_back({.kind = kind,
+                       .users = {part.begin(), part.end()},
+                       .amount = action.amount,
+                       .note = action.note,
+                       .idempotency_key = kind == Kind::grant ? key + " " + part.front() : key,
+                       .shared_by_admins = shared_by_admins});
+    } while (!user_ids.empty());
+    return out;
+}
+
+/// Returns the requests of an approved proposal. Their keys are derived from the proposal's ID and
+/// shared by all administrators, so a mint or burn executes once even after a database restore.
+std::vector<PaymentRequest> requests_for_proposal(Kind kind, const Action& action,
+                                                  std::span<const std::string> user_ids,
+                                                  const std::string& id) {
+    return requests_for(kind, action, user_ids, "proposal " + id, true);
+}
+
+/// Removes the requests that already have a payment, and returns the IDs of those payments.
+Outcome<std::vector<std::string>> take_existing(const AdminContext& context,
+                                                std::vector<PaymentRequest>& requests) {
+    std::vector<std::string> out;
+    std::vector<PaymentRequest> missing;
+    for (PaymentRequest& request : requests) {
+        TRY(const auto payment, find_by_idempotency_key(context.database, context.admin, request));
+        if (payment) {
+            out.push_back(payment->id);
+        } else {
+            missing.push_back(std::move(request));
+        }
+    }
+    requests = std::move(missing);
+    return out;
+}
+
+/// Creates the payments of an action and records it in the audit log.
+Outcome<Submission> carry_out(const AdminContext& context, std::span<const PaymentRequest> requests,
+                              AuditRecord record) {
+    TRY(const auto created, create_treasury_payments(context.database, context.signer, context.coin,
+                                                     context.admin, requests));
+    Submission out;
+    std::vector<AdminOperation> operations;
+    for (size_t i = 0; i < created.size(); ++i) {
+        out.payment_ids.push_back(created[i].id);
+        operations.push_back({.position = i,
+                              .amount = requests[i].amount * uint256(requests[i].users.size()),
+                              .payment_id = created[i].id});
+    }
+    record.operations = operations;
+    TRY_VOID(record_action(context, record));
+    return out;
+}
+
+/// Checks what creating the payments would check, so that no proposal is impossible to approve.
+Outcome<void> validate_proposal(sql::Database& database, Kind kind, const Action& action,
+                                std::span<const std::string> user_ids) {
+    TRY_VOID(validate_message(action.note));
+    for (const std::string& id : user_ids) {
+        TRY(const auto user, find_user(database, id));
+        if (!user || id == TREASURY_ID || (!user->active && kind != Kind::burn)) {
+            return Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
+        }
+    }
+    return {};
+}
+
+Outcome<Submission> approve_allowances(const AdminContext& context, AuditRecord record) {
+    TRY(const auto proposed, proposal_recipients(context.database, record.request_id));
+    std::vector<std::string> active;
+    for (const std::string& id : proposed) {
+        TRY(const auto user, find_user(context.database, id));
+        if (user && user->active) {
+            active.push_back(id);
+        }
+    }
+    if (active.empty()) {
+        return Err(Error(USER_NOT_FOUND, "all recipients are disabled; withdraw the proposal"));
+    }
+    record.action.recipients = active.size();
+    return carry_out(context,
+                     requests_for_proposal(Kind::grant, record.action, active, record.request_id),
+                     record);
+}
+
+Outcome<Submission> carry_out_proposal(const AdminContext& context, const Proposal& proposal) {
+    const Action& action = proposal.action;
+    const AuditRecord record{.action = action,
+                             .step = Step::approved,
+                             .proposer_id = proposal.proposer_id,
+                             .request_id = proposal.id};
+    if (action.kind == LIMIT_ACTION) {
+        TRY_VOID(write_metadata(context.database, APPROVAL_LIMIT_KEY, action.amount.to_decimal()));
+        TRY_VOID(record_action(context, record));
+        return Submission{};
+    }
+    if (action.kind == PAYROLL_ACTION) {
+        TRY_VOID(start_approved_payroll(context, proposal));
+        return Submission{.payroll_name = action.note};
+    }
+    if (action.kind == to_string(Kind::grant)) {
+        return approve_allowances(context, record);
+    }
+    const Kind kind = action.kind == to_string(Kind::mint) ? Kind::mint : Kind::burn;
+    return carry_out(
+        context, requests_for_proposal(kind, action, {&action.user_id, 1}, proposal.id), record);
 }
 
 }  // namespace
 
-Outcome<bool> is_within_approval_limit(sql::Database& database, const uint256& amount) {
-    TRY(const auto limit, read_approval_limit(database));
-    return !limit || amount <= *limit;
+Outcome<Submission> submit_or_propose(const AdminContext& context, Kind kind, Action action,
+                                      std::span<const std::string> user_ids,
+                                      std::string_view selection) {
+    action.kind = to_string(kind);
+    const std::string id = make_request_id(context, action, selection);
+    return transact_as_admin(context.database, [&]() -> Outcome<Submission> {
+        TRY(const auto repeated, find_repeated_request(context.database, id));
+        if (repeated) {
+            return *repeated;
+        }
+        // Earlier releases left no request ID in the audit log, so look for their payments too.
+        auto approved = requests_for_proposal(kind, action, user_ids, id);
+        auto requests = requests_for(kind, action, user_ids, context.idempotency_key, false);
+        TRY(const auto approved_ids, take_existing(context, approved));
+        TRY(const auto existing_ids, take_existing(context, requests));
+        if (approved.empty() || requests.empty()) {
+            return Submission{.payment_ids = approved.empty() ? approved_ids : existing_ids};
+        }
+        std::vector<std::string> recipients;
+        for (const PaymentRequest& request : requests) {
+            recipients.insert(recipients.end(), request.users.begin(), request.users.end());
+        }
+        action.recipients = recipients.size();
+        TRY(const LimitUsage usage, read_limit_usage(context.database, context.admin.id, now_ms()));
+        if (!usage.allows(action.total())) {
+            TRY_VOID(validate_proposal(context.database, kind, action, recipients));
+            return store_proposal(context, id, action, recipients);
+        }
+        return carry_out(
+            context, requests,
+            {.action = action, .request_id = id, .counts_against_limit = usage.limit.has_value()});
+    });
 }
 
 Outcome<Submission> set_approval_limit(const AdminContext& context, const uint256& limit) {
-    TRY(const bool is_not_raised, is_within_approval_limit(context.database, limit));
-    if (!is_not_raised) {
-        // Without approval, one administrator could bypass the limit by raising it.
-        const ProposalTerms terms{.kind = std::string(LIMIT_PROPOSAL), .amount = limit};
-        return store_proposal(context, make_proposal_id(context, terms), terms);
-    }
-    TRY_VOID(write_metadata(context.database, APPROVAL_LIMIT_KEY, limit.to_decimal()));
-    return Submission{};
-}
-
-Outcome<Submission> propose(const AdminContext& context, Kind kind, const std::string& user_id,
-                            const uint256& amount) {
-    const ProposalTerms terms{
-        .kind = std::string(to_string(kind)), .user_id = user_id, .amount = amount};
-    const std::string id = make_proposal_id(context, terms);
-    TRY(const auto approved,
-        find_by_idempotency_key(context.database, context.admin, request_for_proposal(id, terms)));
-    if (approved) {
-        return Submission{.payment_ids = {approved->id}};
-    }
-    return store_proposal(context, id, terms);
+    const Action action{.kind = LIMIT_ACTION, .amount = limit};
+    const std::string id = make_request_id(context, action, {});
+    return transact_as_admin(context.database, [&]() -> Outcome<Submission> {
+        TRY(const auto repeated, find_repeated_request(context.database, id));
+        if (repeated) {
+            return *repeated;
+        }
+        TRY(const bool is_not_raised, is_within_approval_limit(context.database, limit));
+        if (!is_not_raised) {
+            // Without approval, one administrator could bypass the limit by raising it.
+            return store_proposal(context, id, action);
+        }
+        TRY_VOID(write_metadata(context.database, APPROVAL_LIMIT_KEY, limit.to_decimal()));
+        TRY_VOID(record_action(context, {.action = action, .request_id = id}));
+        return Submission{};
+    });
 }
 
 Outcome<Submission> approve_proposal(const AdminContext& context, const std::string& id) {
-    TRY(const auto rows,
-        context.database.run("SELECT person, kind, receiver, amount FROM proposals WHERE id = $1",
-                             {id}));
-    if (rows.empty()) {
-        return Err(Error(PROPOSAL_NOT_FOUND,
-                         "proposal not found; it may have been approved or withdrawn"));
-    }
-    if (rows[0].text(0) == context.admin.id) {
-        return Err(Error(SELF_APPROVAL,
-                         "you cannot approve your own proposal; ask another administrator"));
-    }
-    const ProposalTerms terms{.kind = rows[0].text(1),
-                              .user_id = rows[0].text(2),
-                              .amount = uint256::parse(rows[0].text(3)).value_or(uint256{})};
-    Submission out;
-    if (terms.kind == LIMIT_PROPOSAL) {
-        TRY_VOID(write_metadata(context.database, APPROVAL_LIMIT_KEY, terms.amount.to_decimal()));
-    } else {
-        TRY(const Payment payment,
-            create_payment(context.database, context.signer, context.coin, context.admin,
-                           request_for_proposal(id, terms), uint256{}));
-        out.payment_ids.push_back(payment.id);
-    }
-    TRY_VOID(delete_proposal(context.database, id));
-    return out;
-}
-
-Outcome<void> delete_proposal(sql::Database& database, const std::string& id) {
-    TRY_VOID(database.run("DELETE FROM proposals WHERE id = $1", {id}));
-    return {};
-}
-
-Outcome<std::vector<Proposal>> list_proposals(sql::Database& database) {
-    TRY(const auto rows, database.run(SELECT_PROPOSALS));
-    std::vector<Proposal> out;
-    for (const sql::Row& row : rows) {
-        out.push_back({.id = row.text(0),
-                       .proposer_id = row.text(1),
-                       .proposer_name = row.text(2),
-                       .kind = row.text(3),
-                       .receiver_name = row.text(4),
-                       .amount = uint256::parse(row.text(5)).value_or(uint256{}),
-                       .created_ms = static_cast<uint64_t>(row.number(6))});
-    }
-    return out;
+    // Read the proposal before waiting for the lock. An administrator who approves it at the same
+    // time as another one then gets that result instead of an error.
+    TRY(const auto seen, find_proposal(context.database, id));
+    return transact_as_admin(context.database, [&]() -> Outcome<Submission> {
+        TRY(const auto proposal, find_proposal(context.database, id));
+        if (!proposal) {
+            const bool may_be_repeat = seen || (!id.empty() && !context.idempotency_key.empty());
+            TRY(auto earlier, may_be_repeat ? find_earlier_result(context.database, id)
+                                            : std::optional<Submission>{});
+            if (earlier) {
+                return *std::move(earlier);
+            }
+            return Err(Error(PROPOSAL_NOT_FOUND,
+                             "proposal not found; it may have been approved or withdrawn"));
+        }
+        TRY(const auto proposer, find_user(context.database, proposal->proposer_id));
+        if (proposal->proposer_id == context.admin.id ||
+            (proposer && proposer->merged_into == context.admin.id)) {
+            return Err(Error(SELF_APPROVAL,
+                             "you cannot approve your own proposal; ask another administrator"));
+        }
+        TRY(Submission out, carry_out_proposal(context, *proposal));
+        TRY_VOID(delete_proposal(context.database, id));
+        return out;
+    });
 }
 
 }  // namespace otento::payments

@@ -1,31 +1,228 @@
 #include <wallet/payments/audit_log.hpp>
 
-#include <wallet/payments/metadata.hpp>
+#include <wallet/money/amount.hpp>
+#include <wallet/payments/user_text.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <limits>
 
 namespace otento::payments {
 namespace {
 
+constexpr std::array<std::string_view, 4> STEP_NAMES{"did", "proposed", "approved", "withdrew"};
+constexpr size_t USER_ID_DIGITS = 32;
+
+constexpr std::string_view INSERT_AUDIT_EVENT = R"(
+    INSERT INTO deeds(id, person, deed, at_ms, action, step, proposer, target, amount, recipients,
+                      note, operations, counted, request, search_text)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15))";
+
+// Events of earlier releases have no search text.
 constexpr std::string_view SELECT_AUDIT_EVENTS = R"(
-    SELECT p.name, d.deed, d.at_ms
-    FROM deeds d LEFT JOIN people p ON p.id = d.person
-    ORDER BY d.at_ms DESC LIMIT $1)";
+    SELECT d.id, p.name, p.email, d.deed, d.at_ms, d.action, d.target, d.amount, d.recipients,
+           d.note, d.step, q.name, t.name, d.operations, t.email
+    FROM deeds d
+    LEFT JOIN people p ON p.id = d.person
+    LEFT JOIN people q ON q.id = d.proposer
+    LEFT JOIN people t ON t.id = d.target
+    WHERE d.at_ms <= $1 AND (d.at_ms < $1 OR d.id < $2)
+      AND (d.search_text LIKE $3 ESCAPE '\' OR p.search_text LIKE $3 ESCAPE '\'
+           OR (d.search_text = '' AND replace(lower(d.deed), ' ', '') LIKE $3 ESCAPE '\'))
+    ORDER BY d.at_ms DESC, d.id DESC LIMIT $4)";
+
+/// Returns "Name (address)", which tells namesakes apart, or the ID if no user has it.
+Outcome<std::string> user_label(sql::Database& database, const std::string& id) {
+    TRY(const auto user, find_user(database, id));
+    if (!user) {
+        return id;
+    }
+    return user->email.empty() ? user->name : fmt::format("{} ({})", user->name, user->email);
+}
+
+/// Replaces the user IDs in a description, as earlier releases wrote them, with names.
+Outcome<std::string> with_user_names(sql::Database& database, std::string_view text) {
+    std::string out;
+    while (!text.empty()) {
+        const size_t digits = std::min(text.find_first_not_of("0123456789abcdef"), text.size());
+        std::string word(text.substr(0, std::max<size_t>(digits, 1)));
+        text.remove_prefix(word.size());
+        if (digits == USER_ID_DIGITS) {
+            TRY(word, user_label(database, word));
+        }
+        out += word;
+    }
+    return out;
+}
+
+Outcome<std::string> describe_action(const AdminContext& context, const Action& action) {
+    const std::string amount = fmt::format(
+        "{} {}", money::format_amount(action.amount, context.coin.decimals), context.coin.symbol);
+    const std::string people =
+        fmt::format("{} {}", action.recipients, action.recipients == 1 ? "person" : "people");
+    const std::string& kind = action.kind;
+    if (kind == to_string(Kind::mint) || kind == to_string(Kind::burn)) {
+        TRY(const std::string user, user_label(context.database, action.user_id));
+        return fmt::format("{} {} {} {}{}", kind, amount,
+                           kind == to_string(Kind::mint) ? "for" : "from", user,
+                           action.note.empty() ? "" : fmt::format(", \"{}\"", action.note));
+    }
+    if (kind == to_string(Kind::grant)) {
+        return fmt::format("grant a bonus allowance of {} each to {}", amount, people);
+    }
+    if (kind == PAYROLL_ACTION || kind == UPLOAD_ACTION) {
+        return fmt::format("{} the payroll \"{}\": {} for {}",
+                           kind == UPLOAD_ACTION ? "upload" : "pay", action.note, amount, people);
+    }
+    if (kind == LIMIT_ACTION) {
+        return "set the approval limit to " + amount;
+    }
+    if (kind == IMPORT_ACTION) {
+        return fmt::format("import {}", people);
+    }
+    return kind == to_string(Kind::period) ? "start a new bonus period" : kind + " all payments";
+}
+
+Outcome<std::string> append_event(sql::Database& database, const User& admin,
+                                  const std::string& description, const AuditRecord& record) {
+    // Distinct times keep consecutive events in their order.
+    TRY(const auto latest, database.run("SELECT max(at_ms) FROM deeds"));
+    const int64_t at_ms = std::max(static_cast<int64_t>(now_ms()), latest[0].number(0) + 1);
+    const Action& action = record.action;
+    std::string id = new_id();
+    TRY_VOID(database.run(
+        INSERT_AUDIT_EVENT,
+        {id, admin.id, description, at_ms, action.kind,
+         std::string(action.kind.empty() ? "" : STEP_NAMES[static_cast<size_t>(record.step)]),
+         record.proposer_id, action.user_id, action.amount.to_decimal(),
+         static_cast<int64_t>(action.recipients), action.note,
+         static_cast<int64_t>(record.operations.size()), int64_t{record.counts_against_limit},
+         record.request_id, search_form(admin.name + " " + admin.email + " " + description)}));
+    return id;
+}
+
+/// Returns a LIKE pattern for search text that contains `text`.
+std::string audit_search_pattern(std::string_view text) {
+    std::string out = "%";
+    for (const char c : search_form(text)) {
+        out += c == '%' || c == '_' || c == '\\' ? std::string{'\\', c} : std::string{c};
+    }
+    return out + "%";
+}
+
+/// Sets an event's outcome from the state of its transactions, and appends it to the description.
+void add_outcome(AuditEvent& event) {
+    const Unconfirmed& open = event.unconfirmed;
+    event.outcome = open.pending > 0 ? "sending" : open.failed > 0 ? "failed" : "done";
+    if (open.pending > 0) {
+        event.description += " [pending]";
+    } else if (open.failed == 0) {
+        event.description += " [confirmed]";
+    } else if (open.failed == event.operations) {
+        event.description += fmt::format(" [failed: {}]", open.failure);
+    } else {
+        event.description += fmt::format(" [{} of {} transactions failed: {}]", open.failed,
+                                         event.operations, open.failure);
+    }
+}
+
+AuditEvent audit_event_of(const sql::Row& row) {
+    return {.cursor = fmt::format("{}.{}", row.number(4), row.text(0)),
+            .admin_name = row.text(1),
+            .admin_email = row.text(2),
+            .description = row.text(3),
+            .at_ms = static_cast<uint64_t>(row.number(4)),
+            .action = {.kind = row.text(5),
+                       .user_id = row.text(6),
+                       .amount = stored_amount(row.text(7)),
+                       .recipients = static_cast<uint64_t>(row.number(8)),
+                       .note = row.text(9)},
+            .step = row.text(10),
+            .proposer_name = row.text(11),
+            .user_name = row.text(12),
+            .user_email = row.text(14),
+            .operations = static_cast<uint64_t>(row.number(13))};
+}
 
 }  // namespace
 
+uint256 Action::total() const {
+    return kind == to_string(Kind::grant) ? amount * uint256(recipients) : amount;
+}
+
+Outcome<std::string> record_action(const AdminContext& context, const AuditRecord& record) {
+    TRY(std::string description, describe_action(context, record.action));
+    if (record.step == Step::proposed) {
+        description = "proposed to " + description;
+    } else if (record.step != Step::did) {
+        TRY(const std::string proposer, user_label(context.database, record.proposer_id));
+        description =
+            fmt::format("{} the proposal of {} to {}", STEP_NAMES[static_cast<size_t>(record.step)],
+                        proposer, description);
+    }
+    TRY(std::string id, append_event(context.database, context.admin, description, record));
+    TRY_VOID(store_operations(context.database, id, record.operations));
+    return id;
+}
+
 Outcome<void> record_audit_event(sql::Database& database, const User& admin,
                                  const std::string& description) {
-    TRY_VOID(database.run("INSERT INTO deeds(id, person, deed, at_ms) VALUES ($1, $2, $3, $4)",
-                          {new_id(), admin.id, description, static_cast<int64_t>(now_ms())}));
+    TRY(const std::string named, with_user_names(database, description));
+    TRY_VOID(append_event(database, admin, named, {}));
     return {};
 }
 
-Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int64_t limit) {
-    TRY(const auto rows, database.run(SELECT_AUDIT_EVENTS, {limit}));
-    std::vector<AuditEvent> out;
+Outcome<std::optional<Submission>> find_earlier_result(sql::Database& database,
+                                                       const std::string& request_id) {
+    TRY(const auto rows, database.run(R"(
+        SELECT o.payment, d.action, d.note
+        FROM deeds d LEFT JOIN admin_operations o ON o.event = d.id
+        WHERE d.request = $1 ORDER BY o.position)",
+                                      {request_id}));
+    Submission out;
     for (const sql::Row& row : rows) {
-        out.push_back({.admin_name = row.text(0),
-                       .description = row.text(1),
-                       .at_ms = static_cast<uint64_t>(row.number(2))});
+        if (row.text(1) == PAYROLL_ACTION) {
+            out.payroll_name = row.text(2);
+        } else if (!row.text(0).empty()) {
+            out.payment_ids.push_back(row.text(0));
+        }
+    }
+    return rows.empty() ? std::nullopt : std::optional(std::move(out));
+}
+
+Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int64_t limit,
+                                                   const AuditQuery& query) {
+    int64_t before_ms = std::numeric_limits<int64_t>::max();
+    std::string before_id;
+    if (!query.before.empty()) {
+        const char* const end = query.before.data() + query.before.size();
+        const auto [dot, error] = std::from_chars(query.before.data(), end, before_ms);
+        if (error != std::errc() || dot == end || *dot != '.') {
+            return Err(Error(INVALID_REQUEST, "'before' must be the cursor of an audit event"));
+        }
+        before_id.assign(dot + 1, end);
+    }
+    TRY(const auto rows,
+        database.run(SELECT_AUDIT_EVENTS,
+                     {before_ms, before_id, audit_search_pattern(query.text), limit}));
+    std::vector<AuditEvent> out;
+    if (rows.empty()) {
+        return out;
+    }
+    TRY(auto unconfirmed,
+        unconfirmed_operations(database, static_cast<uint64_t>(rows.back().number(4))));
+    for (const sql::Row& row : rows) {
+        AuditEvent event = audit_event_of(row);
+        if (event.action.kind.empty()) {
+            TRY(event.description, with_user_names(database, event.description));
+        } else if (event.operations > 0) {
+            event.unconfirmed = unconfirmed[row.text(0)];
+            add_outcome(event);
+        }
+        out.push_back(std::move(event));
     }
     return out;
 }

@@ -1,159 +1,76 @@
 #include <wallet/payments/csv_import.hpp>
 
-#include <wallet/money/amount.hpp>
-#include <wallet/money/csv.hpp>
-#include <wallet/payments/approvals.hpp>
 #include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/employees.hpp>
+#include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <span>
+#include <map>
 
 namespace otento::payments {
 namespace {
 
-constexpr std::string_view NAME_HEADINGS[] = {"name", "Name", "氏名", "名前"};
-constexpr std::string_view EMAIL_HEADINGS[] = {"email",  "Email",  "E-Mail",
-                                               "e-mail", "メール", "メールアドレス"};
-constexpr std::string_view AMOUNT_HEADINGS[] = {"amount", "Amount", "金額"};
+constexpr size_t PROBLEMS_IN_MESSAGE_MAX = 20;
+constexpr std::string_view NOTHING_IMPORTED = "no users were imported";
 
-Outcome<money::Table> parse_table(std::string_view csv) {
-    auto table = money::read_csv(csv);
-    if (!table) {
-        return Err(Error(INVALID_CSV, table.error()));
+Outcome<std::vector<Employee>> read_employees(const table::File& file) {
+    const auto records = table::read_records(file, table::Layout::employees);
+    if (!records) {
+        return Err(invalid_file({&records.error(), 1}, NOTHING_IMPORTED));
     }
-    return *std::move(table);
-}
-
-/// Returns the index of the first column whose heading is one of `headings`, if there is one.
-std::optional<size_t> find_column(const money::Table& table,
-                                  std::span<const std::string_view> headings) {
-    for (size_t i = 0; !table.empty() && i < table.front().size(); ++i) {
-        if (std::ranges::find(headings, table.front()[i]) != headings.end()) {
-            return i;
+    std::vector<Employee> out;
+    std::vector<table::Problem> problems;
+    std::map<std::string, const table::Record*> by_email;
+    for (const table::Record& record : *records) {
+        if (record.is_total) {
+            continue;
         }
+        Employee employee{.name = record.name, .email = record.email};
+        const auto valid = validate_employee(employee);
+        if (!record.problem.empty() || !valid) {
+            problems.push_back(
+                {record.line, record.problem.empty() ? valid.error().text : record.problem});
+            continue;
+        }
+        const table::Record& first =
+            *by_email.emplace(normalize_email(record.email), &record).first->second;
+        if (&first != &record && search_form(first.name) != search_form(record.name)) {
+            problems.push_back(
+                {record.line,
+                 fmt::format("line {} has the same email address with another name", first.line)});
+        }
+        out.push_back(std::move(employee));
     }
-    return std::nullopt;
-}
-
-/// Returns a cell of a row, or an empty string if the row is too short.
-std::string cell_at(const std::vector<std::string>& row, size_t column) {
-    return column < row.size() ? row[column] : std::string();
-}
-
-/// One validated row of a payroll file.
-struct Wage {
-    std::string user_id{};
-    uint256 amount{};
-};
-
-/// Validates every row of a payroll file. The error names the first invalid line.
-Outcome<std::vector<Wage>> read_payroll(const AdminContext& context, std::string_view csv) {
-    TRY(const money::Table table, parse_table(csv));
-    const auto email = find_column(table, EMAIL_HEADINGS);
-    const auto amount = find_column(table, AMOUNT_HEADINGS);
-    if (!email || !amount) {
-        return Err(Error(INVALID_CSV, "the CSV header row must have the columns email and amount"));
-    }
-    std::vector<Wage> out;
-    for (size_t i = 1; i < table.size(); ++i) {
-        const auto invalid_row = [&](std::string_view reason) {
-            return Err(Error(INVALID_CSV, fmt::format("payroll line {}: {}; no payments were made",
-                                                      i + 1, reason)));
-        };
-        const auto value = money::parse_amount(cell_at(table[i], *amount), context.coin.decimals);
-        TRY(const auto users,
-            context.database.run("SELECT id FROM people WHERE email = $1 AND active = 1",
-                                 {cell_at(table[i], *email)}));
-        if (!value) {
-            return invalid_row(value.error());
-        }
-        if (users.size() != 1) {
-            return invalid_row(users.empty()
-                                   ? "no active user has this email address"
-                                   : "several users have this email address, so the recipient is "
-                                     "ambiguous; disable the duplicate accounts");
-        }
-        out.push_back({.user_id = users[0].text(0), .amount = *value});
+    if (!problems.empty()) {
+        return Err(invalid_file(problems, NOTHING_IMPORTED));
     }
     return out;
 }
 
 }  // namespace
 
-Outcome<uint64_t> import_users(const AdminContext& context, std::string_view csv) {
-    TRY(const money::Table table, parse_table(csv));
-    const auto name = find_column(table, NAME_HEADINGS);
-    const auto email = find_column(table, EMAIL_HEADINGS);
-    if (!name || !email) {
-        return Err(Error(INVALID_CSV, "the CSV header row must have the columns name and email"));
+Error invalid_file(std::span<const table::Problem> problems, std::string_view consequence) {
+    const size_t listed = std::min(problems.size(), PROBLEMS_IN_MESSAGE_MAX);
+    std::string text;
+    for (const table::Problem& problem : problems.first(listed)) {
+        text += table::to_string(problem) + "; ";
     }
-    std::vector<UserProfile> profiles;
-    for (size_t i = 1; i < table.size(); ++i) {
-        UserProfile profile{.issuer = IMPORT_ISSUER,
-                            .subject = cell_at(table[i], *email),
-                            .name = cell_at(table[i], *name),
-                            .email = cell_at(table[i], *email)};
-        if (profile.name.empty() || profile.email.find('@') == std::string::npos) {
-            return Err(
-                Error(INVALID_CSV, fmt::format("CSV line {}: a name and a valid email address are "
-                                               "required; no users were imported",
-                                               i + 1)));
-        }
-        profiles.push_back(std::move(profile));
+    if (listed < problems.size()) {
+        text += fmt::format("{} more lines have problems; ", problems.size() - listed);
     }
-    TRY_VOID(sql::transact(context.database, [&]() -> Outcome<void> {
-        for (const UserProfile& profile : profiles) {
-            const auto user = register_user(context.database, context.signer, profile);
-            if (!user) {
-                return Err(user.error());
-            }
-        }
-        return {};
-    }));
-    TRY_VOID(record_audit_event(context.database, context.admin,
-                                fmt::format("imported {} people", profiles.size())));
-    return uint64_t{profiles.size()};
+    return {INVALID_CSV, text + std::string(consequence)};
 }
 
-Outcome<PayrollSummary> run_payroll(const AdminContext& context, std::string_view csv,
-                                    const std::string& message) {
-    if (context.idempotency_key.empty()) {
-        return Err(
-            Error(IDEMPOTENCY_KEY_REQUIRED, "a payroll run needs an Idempotency-Key header"));
-    }
-    TRY(const std::vector<Wage> wages, read_payroll(context, csv));
-    PayrollSummary out{.recipients = wages.size()};
-    for (const Wage& wage : wages) {
-        out.total = out.total + wage.amount;
-    }
-    TRY(const bool within_limit, is_within_approval_limit(context.database, out.total));
-    if (!within_limit) {
-        return Err(Error(APPROVAL_LIMIT_EXCEEDED,
-                         fmt::format("the payroll total of {} exceeds the approval limit; raise "
-                                     "the limit first, with a second administrator's approval",
-                                     money::format_amount(out.total, context.coin.decimals))));
-    }
-    for (size_t i = 0; i < wages.size(); ++i) {
-        // Each row has its own idempotency key, so a retry pays only the rows that are left.
-        const PaymentRequest request{
-            .kind = Kind::mint,
-            .users = {wages[i].user_id},
-            .amount = wages[i].amount,
-            .note = message,
-            .idempotency_key = fmt::format("{} {}", context.idempotency_key, i),
-            .shared_by_admins = true};
-        if (i == 0) {
-            TRY(const auto existing,
-                find_by_idempotency_key(context.database, context.admin, request));
-            out.repeated = existing.has_value();
-        }
-        TRY_VOID(create_payment(context.database, context.signer, context.coin, context.admin,
-                                request, uint256{}));
-    }
-    TRY_VOID(record_audit_event(context.database, context.admin,
-                                fmt::format("paid {} people", wages.size())));
+Outcome<ImportSummary> import_users(const AdminContext& context, const table::File& file) {
+    TRY(const std::vector<Employee> employees, read_employees(file));
+    TRY(const auto results, import_employees(context.database, context.signer, employees));
+    const ImportSummary out{
+        .rows = employees.size(),
+        .created = static_cast<uint64_t>(std::ranges::count(results, ImportResult::created)),
+        .updated = static_cast<uint64_t>(std::ranges::count(results, ImportResult::updated))};
+    TRY_VOID(record_action(context, {.action = {.kind = IMPORT_ACTION, .recipients = out.rows}}));
     return out;
 }
 

@@ -1,0 +1,63 @@
+#include <wallet/payments/approval_limit.hpp>
+
+#include <wallet/payments/audit_log.hpp>
+
+#include <algorithm>
+
+namespace otento::payments {
+namespace {
+
+/// The contract stores an allowance in 192 bits.
+constexpr unsigned SUMMABLE_BITS = 192;
+
+// An administrator's use includes that of accounts that were merged into theirs.
+constexpr std::string_view SELECT_COUNTED_ACTIONS = R"(
+    SELECT d.id, d.action, d.amount, d.recipients FROM deeds d JOIN people p ON p.id = d.person
+    WHERE d.at_ms > $2 AND d.counted = 1 AND (p.id = $1 OR p.merged_into = $1))";
+
+Outcome<std::optional<uint256>> read_approval_limit(sql::Database& database) {
+    TRY(const std::string text, read_metadata(database, APPROVAL_LIMIT_KEY));
+    return text.empty() ? std::nullopt : std::optional(stored_amount(text));
+}
+
+}  // namespace
+
+Outcome<void> lock_admin_operations(sql::Database& database) {
+    TRY_VOID(database.run("UPDATE marks SET value = value WHERE name = 'admin lock'"));
+    return {};
+}
+
+Outcome<LimitUsage> read_limit_usage(sql::Database& database, const std::string& admin_id,
+                                     uint64_t at_ms) {
+    LimitUsage out;
+    TRY(out.limit, read_approval_limit(database));
+    if (!out.limit) {
+        return out;
+    }
+    const uint64_t since_ms = at_ms - APPROVAL_WINDOW_MS;
+    TRY(const auto rows,
+        database.run(SELECT_COUNTED_ACTIONS, {admin_id, static_cast<int64_t>(since_ms)}));
+    TRY(auto unconfirmed, unconfirmed_operations(database, since_ms));
+    for (const sql::Row& row : rows) {
+        const Action action{.kind = row.text(1),
+                            .amount = stored_amount(row.text(2)),
+                            .recipients = static_cast<uint64_t>(row.number(3))};
+        const uint256 total = action.total();
+        out.used = out.used + (total - std::min(total, unconfirmed[row.text(0)].failed_amount));
+    }
+    return out;
+}
+
+Outcome<bool> is_within_approval_limit(sql::Database& database, const uint256& amount) {
+    TRY(const auto limit, read_approval_limit(database));
+    return !limit || amount <= *limit;
+}
+
+Outcome<void> check_summable(const uint256& amount) {
+    if (!(amount >> SUMMABLE_BITS).is_zero()) {
+        return Err(Error(INVALID_AMOUNT, "the amount is too large"));
+    }
+    return {};
+}
+
+}  // namespace otento::payments

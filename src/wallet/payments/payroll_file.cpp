@@ -1,0 +1,94 @@
+#include <wallet/payments/payroll_file.hpp>
+
+#include <wallet/money/amount.hpp>
+#include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/csv_import.hpp>
+#include <wallet/payments/user_emails.hpp>
+
+#include <fmt/format.h>
+
+#include <unordered_map>
+
+namespace otento::payments {
+namespace {
+
+/// Parses an amount that may have the coin's symbol before or after it.
+Outcome<uint256> parse_wage(const Coin& coin, std::string_view text) {
+    if (text.ends_with(coin.symbol)) {
+        text.remove_suffix(coin.symbol.size());
+    } else if (text.starts_with(coin.symbol)) {
+        text.remove_prefix(coin.symbol.size());
+    }
+    TRY(const uint256 amount, parse_coin_amount(coin, text));
+    TRY_VOID(check_summable(amount));
+    return amount;
+}
+
+/// Returns the line for one record. Its problem lists everything that is wrong with the record.
+Outcome<PayrollLine> resolve_record(sql::Database& database, const Coin& coin,
+                                    const table::Record& record) {
+    PayrollLine out{.line = record.line, .email = record.email, .problem = record.problem};
+    if (!out.problem.empty()) {
+        return out;
+    }
+    const auto amount = parse_wage(coin, record.amount);
+    const auto payee = find_payee(database, record.email);
+    if (!payee && payee.error().code == DATABASE_ERROR) {
+        return Err(payee.error());
+    }
+    out.amount = amount ? *amount : uint256{};
+    if (payee && amount) {
+        out.user_id = payee->user.id;
+    } else if (payee) {
+        out.problem = amount.error().text;
+    } else {
+        out.problem = record.email.empty() ? "the email address is missing" : payee.error().text;
+        out.problem += amount ? "" : ", and " + amount.error().text;
+    }
+    return out;
+}
+
+}  // namespace
+
+Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, const Coin& coin,
+                                                    const table::File& file) {
+    const auto records = table::read_records(file, table::Layout::payroll);
+    if (!records) {
+        return Err(invalid_file({&records.error(), 1}, "no payments were made"));
+    }
+    std::vector<PayrollLine> out;
+    std::unordered_map<std::string, size_t> index_of_user;
+    uint256 sum;
+    bool has_problem = false;
+    for (const table::Record& record : *records) {
+        if (record.is_total) {
+            const auto total = parse_wage(coin, record.amount);
+            if (!has_problem && total && *total != sum) {
+                out.push_back({.line = record.line,
+                               .problem = fmt::format(
+                                   "the total differs from the sum of the lines above it, which is "
+                                   "{}; correct or delete the total",
+                                   money::format_amount(sum, coin.decimals))});
+            }
+            continue;
+        }
+        TRY(PayrollLine line, resolve_record(database, coin, record));
+        sum = sum + line.amount;
+        has_problem = has_problem || !line.problem.empty();
+        const size_t index = line.user_id.empty()
+                                 ? out.size()
+                                 : index_of_user.emplace(line.user_id, out.size()).first->second;
+        if (index == out.size()) {
+            out.push_back(std::move(line));
+        } else {
+            out[index].amount = out[index].amount + line.amount;
+            ++out[index].summed;
+        }
+    }
+    if (out.empty()) {
+        return Err(Error(INVALID_CSV, "the file has no lines below its header row"));
+    }
+    return out;
+}
+
+}  // namespace otento::payments

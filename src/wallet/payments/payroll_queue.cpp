@@ -1,0 +1,135 @@
+#include <wallet/payments/payroll_queue.hpp>
+
+#include <wallet/payments/admin_operations.hpp>
+#include <wallet/payments/approval_limit.hpp>
+
+#include <fmt/format.h>
+
+namespace otento::payments {
+namespace {
+
+/// The number of lines in one transaction. On SQLite, other payments wait until it ends.
+constexpr int64_t LINES_PER_TRANSACTION = 250;
+/// The number of pending payments above which the queue waits for the ledger.
+constexpr uint64_t PAYROLL_BACKLOG_MAX = 2'000;
+
+// The condition "state <> 'created'" selects the partial index.
+constexpr std::string_view SELECT_NEXT_RUN = R"(
+    SELECT r.event, r.batch, r.message, r.person FROM payroll_runs r
+    WHERE r.event = (SELECT event FROM admin_operations
+                     WHERE state <> 'created' AND state = 'queued' LIMIT 1))";
+
+constexpr std::string_view SELECT_QUEUED_LINES = R"(
+    SELECT o.position, o.person, o.amount, o.attempt, p.merged_into
+    FROM admin_operations o LEFT JOIN people p ON p.id = o.person
+    WHERE o.state <> 'created' AND o.state = 'queued' AND o.event = $1
+    ORDER BY o.position LIMIT $2)";
+
+// Appending '' keeps the database from reading all lines of the run through their primary key.
+constexpr std::string_view SELECT_PENDING_LINE = R"(
+    SELECT 1 FROM payroll_runs r
+    WHERE r.batch = $1 AND CASE
+        WHEN EXISTS (SELECT 1 FROM admin_operations
+                     WHERE state <> 'created' AND state = 'queued' AND event = r.event) THEN TRUE
+        ELSE EXISTS (SELECT 1 FROM payments p CROSS JOIN admin_operations o
+                     WHERE p.state = 'sending' AND o.payment = p.id AND o.event || '' = r.event) END)";
+
+/// The payment of a line, or the reason why it has none.
+struct LineOutcome {
+    std::string payment_id{};
+    std::string failure{};
+};
+
+/// Returns the request for a row of SELECT_QUEUED_LINES. Its key depends only on the batch's name
+/// and the person. The contract therefore rejects a second payment even if the database has lost
+/// the first one. The attempt number after "#" is not part of the contract's reference.
+PaymentRequest request_for_line(const sql::Row& run, const sql::Row& line) {
+    return {.kind = Kind::mint,
+            .users = {line.text(4).empty() ? line.text(1) : line.text(4)},
+            .amount = stored_amount(line.text(2)),
+            .note = run.text(2),
+            .idempotency_key =
+                fmt::format("payroll {} {}#{}", run.text(1), line.text(1), line.number(3)),
+            .shared_by_admins = true};
+}
+
+bool concerns_one_line(const Error& error) {
+    return error.code == USER_NOT_FOUND || error.code == SIGNING_POLICY_VIOLATION ||
+           error.code == IDEMPOTENCY_KEY_REUSED || error.code == INVALID_AMOUNT ||
+           error.code == INVALID_REQUEST;
+}
+
+/// Creates the payments together or, if that is rejected, one by one.
+Outcome<std::vector<LineOutcome>> create_line_payments(sql::Database& database,
+                                                       custody::Signer& signer, const Coin& coin,
+                                                       const User& admin,
+                                                       std::span<const PaymentRequest> requests) {
+    const auto created = create_treasury_payments(database, signer, coin, admin, requests);
+    std::vector<LineOutcome> out;
+    if (created) {
+        for (const Payment& payment : *created) {
+            out.push_back({.payment_id = payment.id});
+        }
+    } else if (!concerns_one_line(created.error())) {
+        return Err(created.error());
+    } else if (requests.size() == 1) {
+        out.push_back({.failure = created.error().text});
+    } else {
+        for (const PaymentRequest& request : requests) {
+            TRY(auto one, create_line_payments(database, signer, coin, admin, {&request, 1}));
+            out.push_back(std::move(one[0]));
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer, const Coin& coin) {
+    TRY(const auto runs, database.run(SELECT_NEXT_RUN));
+    if (runs.empty()) {
+        return false;
+    }
+    TRY(const Backlog backlog, read_backlog(database));
+    if (backlog.count >= PAYROLL_BACKLOG_MAX) {
+        return false;
+    }
+    const sql::Row& run = runs[0];
+    // The run was authorized when it was confirmed, whatever role its administrator has now.
+    const User admin{.id = run.text(3), .role = Role::admin};
+    return transact_as_admin(database, [&]() -> Outcome<bool> {
+        TRY(const auto lines,
+            database.run(SELECT_QUEUED_LINES, {run.text(0), LINES_PER_TRANSACTION}));
+        if (lines.empty()) {
+            return true;  // Another instance has finished this run.
+        }
+        std::vector<PaymentRequest> requests;
+        requests.reserve(lines.size());
+        for (const sql::Row& line : lines) {
+            requests.push_back(request_for_line(run, line));
+        }
+        TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, requests));
+        std::vector<AdminOperation> operations;
+        operations.reserve(lines.size());
+        for (size_t i = 0; i < lines.size(); ++i) {
+            operations.push_back({.position = static_cast<uint64_t>(lines[i].number(0)),
+                                  .payment_id = outcomes[i].payment_id,
+                                  .failure = outcomes[i].failure});
+        }
+        TRY_VOID(store_operations(database, run.text(0), operations));
+        return true;
+    });
+}
+
+Outcome<uint64_t> count_queued_lines(sql::Database& database) {
+    TRY(const auto rows, database.run("SELECT count(*) FROM admin_operations "
+                                      "WHERE state <> 'created' AND state = 'queued'"));
+    return static_cast<uint64_t>(rows[0].number(0));
+}
+
+Outcome<bool> is_payroll_pending(sql::Database& database, const std::string& batch_id) {
+    TRY(const auto rows, database.run(SELECT_PENDING_LINE, {batch_id}));
+    return !rows.empty();
+}
+
+}  // namespace otento::payments

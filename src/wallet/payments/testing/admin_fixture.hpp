@@ -1,0 +1,81 @@
+// A wallet database with two administrators and three employees, for tests of their operations.
+#pragma once
+
+#include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/admin.hpp>
+#include <wallet/payments/approvals.hpp>
+#include <wallet/payments/csv_import.hpp>
+#include <wallet/payments/schema.hpp>
+#include <wallet/payments/user_emails.hpp>
+
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+namespace otento::payments {
+
+/// Has no ledger: a test sets the results of the pending payments with settle().
+class AdminFixture : public ::testing::Test {
+  protected:
+    AdminFixture() {
+        std::string pattern = std::filesystem::temp_directory_path() / "otento-admin-XXXXXX";
+        folder = mkdtemp(pattern.data());
+        database = *sql::open_database(folder + "/wallet.db");
+        EXPECT_TRUE(prepare_tables(*database));
+        coin.contract = policy().contract;
+        EXPECT_TRUE(write_coin(*database, coin));
+        EXPECT_TRUE(
+            register_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID}));
+        aoi = administrator("Aoi");
+        genki = administrator("Genki");
+        EXPECT_TRUE(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim@x\nLee,lee@x"}));
+        jo = find_payee(*database, "jo@x")->user;
+        kim = find_payee(*database, "kim@x")->user;
+    }
+    ~AdminFixture() override {
+        database.reset();
+        std::filesystem::remove_all(folder);
+    }
+
+    User administrator(const std::string& name) {
+        return *register_user(
+            *database, signer,
+            {.issuer = "demo", .subject = name, .name = name, .role = Role::admin});
+    }
+    AdminContext as(const User& admin, const std::string& idempotency_key = "") {
+        return {*database, signer, coin, admin, idempotency_key};
+    }
+    /// Marks all pending payments as done or, if `failure` is not empty, as failed.
+    void settle(const std::string& failure = "") {
+        ASSERT_TRUE(
+            database->run("UPDATE payments SET state = $1, failure = $2 WHERE state = 'sending'",
+                          {std::string(failure.empty() ? "done" : "failed"), failure}));
+    }
+    /// Returns the sum of the user's mints that have not failed.
+    int64_t minted(const User& user) {
+        return database
+            ->run(
+                "SELECT sum(CAST(amount AS BIGINT)) FROM payments "
+                "WHERE kind = 'mint' AND state <> 'failed' AND receiver = $1",
+                {user.id})
+            ->front()
+            .number(0);
+    }
+    static custody::PolicyOptions policy() {
+        custody::PolicyOptions out{.chain_id = 1337};
+        out.contract.bytes.fill(0xc0);
+        return out;
+    }
+
+    std::string folder;
+    std::unique_ptr<sql::Database> database;
+    SystemClock clock;
+    custody::LocalSigner signer{Hash{}, policy(), clock};
+    Coin coin{.name = "Sun", .symbol = "SUN", .decimals = 0, .chain_id = 1337};
+    User aoi;
+    User genki;
+    User jo;
+    User kim;
+};
+
+}  // namespace otento::payments
