@@ -1,4 +1,4 @@
-// Handlers with which administrators manage users, the coin supply and bonus allowances.
+// Handlers with which administrators manage the coin supply and bonus allowances.
 #include <wallet/api/routes.hpp>
 
 #include <wallet/payments/admin.hpp>
@@ -6,47 +6,19 @@
 namespace otento::api {
 namespace {
 
-constexpr int64_t ADMIN_USERS_MAX = 1'000;
+constexpr Field SUPPLY_MESSAGE_FIELD{"message",
+                                     "An explanation that the user sees in their history", false};
 constexpr std::string_view SUPPLY_RESPONSE =
-    "The payment that mints or burns the coins. If the amount is above the approval limit, the "
+    "The payment that mints or burns the coins. If the amount exceeds what remains of your "
+    "approval limit, the "
     "response is instead a proposal with the state 'proposed', which a second administrator must "
     "approve. Send an Idempotency-Key header so that a retry has no further effect.";
-
-HandlerResult get_all_users(Request& request) {
-    TRY(const auto users,
-        payments::search_users(request.database, request.value("find"), true, ADMIN_USERS_MAX));
-    jsonrpc::Writer out;
-    out.begin_array();
-    for (const payments::User& user : users) {
-        write_user(out, user);
-    }
-    return json(out.end_array().take());
-}
-
-HandlerResult post_user_change(Request& request) {
-    payments::UserUpdate change;
-    if (const std::string role = request.value("role"); !role.empty()) {
-        change.role = payments::role_from(role);
-        if (!change.role) {
-            return Err(payments::Error(payments::INVALID_REQUEST,
-                                       "the role must be user, auditor or admin"));
-        }
-    }
-    if (const std::string active = request.value("active"); !active.empty()) {
-        change.active = active == "true";
-    }
-    TRY(const payments::User user,
-        payments::change_user(request.admin_context(), request.value("person"), change));
-    jsonrpc::Writer out;
-    write_user(out, user);
-    return json(out.take());
-}
 
 template <payments::Kind KIND>
 HandlerResult post_supply_change(Request& request) {
     TRY(const auto submission,
         payments::change_supply(request.admin_context(), KIND, request.value("person"),
-                                request.value("amount")));
+                                request.value("amount"), request.value("message")));
     return respond_to_submission(request, submission);
 }
 
@@ -68,36 +40,21 @@ HandlerResult post_allowances(Request& request) {
 
 void add_admin_routes(std::vector<Route>& out) {
     out.push_back(
-        {.method = "GET",
-         .path = "/api/admin/users",
+        {.method = "POST",
+         .path = "/api/admin/mint",
          .access = Access::admin,
-         .description = "List all users, including disabled ones",
-         .fields = {{"find", "Text to search for in user names and email addresses", false}},
-         .response_description = "Up to 1,000 users, sorted by name.",
-         .handler = get_all_users});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/user",
-                   .access = Access::admin,
-                   .description = "Change a user's role, or enable or disable the account",
-                   .fields = {{"person", "The user's ID"},
-                              {"role", "The new role: user, auditor or admin", false},
-                              {"active", "true enables the account, false disables it", false}},
-                   .response_description = "The updated user.",
-                   .handler = post_user_change});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/mint",
-                   .access = Access::admin,
-                   .description = "Mint new coins into a user's account",
-                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
-                   .response_description = SUPPLY_RESPONSE,
-                   .handler = post_supply_change<payments::Kind::mint>});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/burn",
-                   .access = Access::admin,
-                   .description = "Burn coins from a user's account permanently",
-                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
-                   .response_description = SUPPLY_RESPONSE,
-                   .handler = post_supply_change<payments::Kind::burn>});
+         .description = "Mint new coins into a user's account",
+         .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}, SUPPLY_MESSAGE_FIELD},
+         .response_description = SUPPLY_RESPONSE,
+         .handler = post_supply_change<payments::Kind::mint>});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/burn",
+         .access = Access::admin,
+         .description = "Burn coins from a user's account permanently",
+         .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}, SUPPLY_MESSAGE_FIELD},
+         .response_description = SUPPLY_RESPONSE,
+         .handler = post_supply_change<payments::Kind::burn>});
     out.push_back(
         {.method = "POST",
          .path = "/api/admin/allowances",
@@ -108,7 +65,9 @@ void add_admin_routes(std::vector<Route>& out) {
                      "The IDs of the users whose allowance is set (default: all active users)",
                      false, true},
                     {"amount", "The allowance for each user, as a decimal string"}},
-         .response_description = PAYMENT_RESPONSE,
+         .response_description = "The payment that sets the allowances or, if their sum exceeds "
+                                 "what remains of your approval limit, a proposal with the state "
+                                 "'proposed'. The request needs an Idempotency-Key header.",
          .handler = post_allowances});
     out.push_back({.method = "POST",
                    .path = "/api/admin/period",

@@ -1,5 +1,5 @@
 // Handlers for the approval limit and for proposals that wait for a second administrator.
-#include <wallet/api/routes.hpp>
+#include <wallet/api/uploads.hpp>
 
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/approvals.hpp>
@@ -14,6 +14,20 @@ HandlerResult post_approval_limit(Request& request) {
     return respond_to_submission(request, submission);
 }
 
+HandlerResult get_approval_limit(Request& request) {
+    TRY(const auto usage,
+        payments::read_limit_usage(request.database, request.caller().id, payments::now_ms()));
+    const auto amount = [&](const uint256& value) {
+        return money::format_amount(value, request.context.coin.decimals);
+    };
+    jsonrpc::Writer out;
+    out.begin_object();
+    out.key("limit").string(usage.limit ? amount(*usage.limit) : "");
+    out.key("used").string(amount(usage.used));
+    out.key("remaining").string(usage.limit ? amount(usage.remaining()) : "");
+    return json(out.end_object().take());
+}
+
 HandlerResult get_proposals(Request& request) {
     TRY(const auto proposals, payments::list_proposals(request.database));
     jsonrpc::Writer out;
@@ -22,10 +36,15 @@ HandlerResult get_proposals(Request& request) {
         out.begin_object();
         out.key("id").string(proposal.id);
         out.key("by").string(proposal.proposer_name);
-        out.key("kind").string(proposal.kind);
+        out.key("kind").string(proposal.action.kind);
         out.key("to").string(proposal.receiver_name);
         out.key("amount").string(
-            money::format_amount(proposal.amount, request.context.coin.decimals));
+            money::format_amount(proposal.action.amount, request.context.coin.decimals));
+        out.key("toEmail").string(proposal.receiver_email);
+        out.key("people").number(proposal.action.recipients);
+        out.key("total").string(
+            money::format_amount(proposal.action.total(), request.context.coin.decimals));
+        out.key("note").string(proposal.action.note);
         out.key("atMs").number(proposal.created_ms);
         out.key("mine").boolean(proposal.proposer_id == request.caller().id);
         out.end_object();
@@ -36,11 +55,15 @@ HandlerResult get_proposals(Request& request) {
 HandlerResult post_approval(Request& request) {
     TRY(const auto submission,
         payments::approve_proposal(request.admin_context(), request.value("id")));
+    if (!submission.payroll_name.empty()) {
+        start_payroll_job(request);
+        return respond_with_payroll(request, submission.payroll_name);
+    }
     return respond_to_submission(request, submission);
 }
 
 HandlerResult post_withdrawal(Request& request) {
-    TRY_VOID(payments::delete_proposal(request.database, request.value("id")));
+    TRY_VOID(payments::withdraw_proposal(request.admin_context(), request.value("id")));
     return json("{}");
 }
 
@@ -51,26 +74,39 @@ void add_approval_routes(std::vector<Route>& out) {
         {.method = "POST",
          .path = "/api/admin/limit",
          .access = Access::admin,
-         .description = "Set the most that one administrator may mint or burn without approval",
+         .description = "Set the most that one administrator may mint, burn, pay in payrolls and "
+                        "grant as allowances within 24 hours without approval",
          .fields = {{"amount", AMOUNT_FIELD}},
          .response_description =
              "The state 'done' if the new approval limit is in effect, or "
              "'proposed' if it is an increase that a second administrator must approve.",
          .handler = post_approval_limit});
     out.push_back({.method = "GET",
-                   .path = "/api/admin/proposals",
+                   .path = "/api/admin/usage",
                    .access = Access::admin,
-                   .description = "List the proposals that await a second administrator",
-                   .response_description = "The proposals that await approval, oldest first.",
-                   .handler = get_proposals});
+                   .description = "Get the approval limit and your use of it",
+                   .response_description =
+                       "The limit, the sum that you have used in the last 24 hours, and what "
+                       "remains. The fields 'limit' and 'remaining' are empty if no limit is set.",
+                   .handler = get_approval_limit});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/admin/proposals",
+         .access = Access::admin,
+         .description = "List the proposals that await a second administrator",
+         .response_description = "The proposals that await approval, oldest first. The kind is "
+                                 "mint, burn, grant, payroll or limit. The field 'note' is the "
+                                 "message of a mint or burn, or the name of a payroll batch.",
+         .handler = get_proposals});
     out.push_back({.method = "POST",
                    .path = "/api/admin/approve",
                    .access = Access::admin,
                    .description = "Approve and carry out another administrator's proposal",
                    .fields = {{"id", "The proposal's ID"}},
                    .response_description =
-                       "If the approved proposal is a mint or burn, the response is the "
-                       "payment that carries it out. If it is a change of the approval "
+                       "If the approved proposal is a mint, burn or allowance, the response is the "
+                       "payment that carries it out. For a payroll, it is the batch. If it is a "
+                       "change of the approval "
                        "limit, the response contains only the state 'done'.",
                    .handler = post_approval});
     out.push_back({.method = "POST",

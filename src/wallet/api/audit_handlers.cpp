@@ -1,14 +1,24 @@
 // Handlers for auditors: reconciliation, the audit log and rejected requests.
-#include <wallet/api/routes.hpp>
+#include <wallet/api/uploads.hpp>
 
 #include <wallet/money/amount.hpp>
+#include <wallet/money/csv.hpp>
 #include <wallet/payments/audit_log.hpp>
 #include <wallet/payments/reconciliation.hpp>
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 namespace otento::api {
 namespace {
 
 constexpr int64_t AUDIT_ROWS_MAX = 500;
+constexpr int64_t AUDIT_EXPORT_PAGE = 5'000;
+constexpr size_t AUDIT_EXPORT_ROWS_MAX = 200'000;
+constexpr Field AUDIT_SEARCH_FIELD{
+    "find", "Text to search for in names, email addresses and descriptions", false};
+constexpr Field AUDIT_BEFORE_FIELD{"before", "List the events before the one with this 'id'",
+                                   false};
 
 HandlerResult get_reconciliation(Request& request) {
     TRY(const payments::Reconciliation report,
@@ -50,18 +60,73 @@ HandlerResult get_rejections(Request& request) {
     return json(out.end_array().take());
 }
 
+/// Returns the amount of an event, or an empty string if its action has none.
+std::string event_amount(const payments::AuditEvent& event, unsigned decimals) {
+    const payments::Action& action = event.action;
+    const bool may_be_zero =
+        action.kind == payments::LIMIT_ACTION || action.kind == to_string(payments::Kind::grant);
+    return action.amount.is_zero() && !may_be_zero ? std::string()
+                                                   : money::format_amount(action.amount, decimals);
+}
+
 HandlerResult get_audit_events(Request& request) {
-    TRY(const auto events, payments::list_audit_events(request.database, AUDIT_ROWS_MAX));
+    TRY(const int64_t limit, read_count_field(request, "limit", AUDIT_ROWS_MAX, AUDIT_ROWS_MAX));
+    TRY(const auto events, payments::list_audit_events(
+                               request.database, limit,
+                               {.text = request.value("find"), .before = request.value("before")}));
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::AuditEvent& event : events) {
         out.begin_object();
+        out.key("id").string(event.cursor);
         out.key("by").string(event.admin_name);
+        out.key("byEmail").string(event.admin_email);
         out.key("deed").string(event.description);
         out.key("atMs").number(event.at_ms);
+        out.key("action").string(event.action.kind);
+        out.key("step").string(event.step);
+        out.key("proposedBy").string(event.proposer_name);
+        out.key("to").string(event.user_name);
+        out.key("toEmail").string(event.user_email);
+        out.key("amount").string(event_amount(event, request.context.coin.decimals));
+        out.key("people").number(event.action.recipients);
+        out.key("note").string(event.action.note);
+        out.key("outcome").string(event.outcome);
+        out.key("transactions").number(event.operations);
+        out.key("failed").number(event.unconfirmed.failed);
+        out.key("failure").string(event.unconfirmed.failure);
         out.end_object();
     }
     return json(out.end_array().take());
+}
+
+HandlerResult get_audit_events_csv(Request& request) {
+    money::Table rows{{"time (UTC)", "administrator", "email", "step", "action", "proposed by",
+                       "user", "amount", "people", "outcome", "description", "id"}};
+    payments::AuditQuery query{.text = request.value("find"), .before = request.value("before")};
+    for (bool more = true; more;) {
+        TRY(const auto events,
+            payments::list_audit_events(request.database, AUDIT_EXPORT_PAGE, query));
+        for (const payments::AuditEvent& event : events) {
+            const auto seconds = static_cast<std::time_t>(event.at_ms / 1'000);
+            rows.push_back({fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(seconds)),
+                            event.admin_name, event.admin_email, event.step, event.action.kind,
+                            event.proposer_name, event.user_name,
+                            event_amount(event, request.context.coin.decimals),
+                            std::to_string(event.action.recipients), event.outcome,
+                            event.description, event.cursor});
+            query.before = event.cursor;
+        }
+        if (rows.size() - 1 > AUDIT_EXPORT_ROWS_MAX) {
+            return Err(payments::Error(
+                payments::INVALID_REQUEST,
+                fmt::format("more than {} audit events match; narrow the export with 'find', or "
+                            "read the pages of /api/audit/events",
+                            AUDIT_EXPORT_ROWS_MAX)));
+        }
+        more = std::ssize(events) == AUDIT_EXPORT_PAGE;
+    }
+    return csv_download(money::write_csv(rows), "audit-log.csv");
 }
 
 }  // namespace
@@ -81,10 +146,23 @@ void add_audit_routes(std::vector<Route>& out) {
          .path = "/api/audit/events",
          .access = Access::auditor,
          .description = "List the audit log of administrator actions",
+         .fields = {AUDIT_SEARCH_FIELD,
+                    AUDIT_BEFORE_FIELD,
+                    {"limit", "The number of events (default and maximum 500)", false}},
          .response_description =
-             "The latest 500 audit events, newest first, each with the administrator (field 'by'), "
-             "a description of the action (field 'deed') and the time (field 'atMs').",
+             "Audit events, newest first, each with the administrator (field 'by'), a description "
+             "(field 'deed') and the time (field 'atMs'). The field 'step' is did, proposed, "
+             "approved or withdrew. For an action with transactions, the field 'outcome' is their "
+             "state on the ledger: sending, done or failed.",
          .handler = get_audit_events});
+    out.push_back({.method = "GET",
+                   .path = "/api/audit/events.csv",
+                   .access = Access::auditor,
+                   .description = "Export the audit log of administrator actions",
+                   .fields = {AUDIT_SEARCH_FIELD, AUDIT_BEFORE_FIELD},
+                   .response_description = "A CSV file in UTF-8 with up to 200,000 events.",
+                   .handler = get_audit_events_csv,
+                   .content_type = "text/csv"});
     out.push_back({.method = "GET",
                    .path = "/api/audit/rejections",
                    .access = Access::auditor,

@@ -1,55 +1,94 @@
-// Handlers that take a CSV file from an administrator: user import and payroll.
-#include <wallet/api/routes.hpp>
+// Reads the files that administrators upload, and handles the import of users.
+#include <wallet/api/uploads.hpp>
 
-#include <wallet/money/amount.hpp>
+#include <common/base/base64.hpp>
 #include <wallet/payments/csv_import.hpp>
+
+#include <fmt/format.h>
+
+#include <charconv>
 
 namespace otento::api {
 namespace {
 
 HandlerResult post_user_import(Request& request) {
-    TRY(const uint64_t rows,
-        payments::import_users(request.admin_context(), request.value("table")));
-    jsonrpc::Writer out;
-    return json(out.begin_object().key("people").number(rows).end_object().take());
-}
-
-HandlerResult post_payroll(Request& request) {
-    TRY(const auto summary, payments::run_payroll(request.admin_context(), request.value("table"),
-                                                  request.value("message")));
+    std::string buffer;
+    TRY(const table::File file, read_file_fields(request, buffer));
+    TRY(const auto summary, payments::import_users(request.admin_context(), file));
     jsonrpc::Writer out;
     out.begin_object();
-    out.key("people").number(summary.recipients);
-    out.key("total").string(money::format_amount(summary.total, request.context.coin.decimals));
-    out.key("again").boolean(summary.repeated);
+    out.key("people").number(summary.rows);
+    out.key("created").number(summary.created);
+    out.key("updated").number(summary.updated);
     return json(out.end_object().take());
 }
 
 }  // namespace
 
+std::vector<Field> with_file_fields(std::vector<Field> others) {
+    others.insert(
+        others.end(),
+        {{"table", "The file as CSV text. Send either this field or 'file'.", false},
+         {"file", "The bytes of a CSV file or .xlsx workbook of up to 8 MiB, in base64", false},
+         {"encoding",
+          "shift_jis or windows-1252, for a CSV file whose encoding the wallet cannot detect",
+          false},
+         {"sheet", "The name of the sheet to read, if several have the required columns", false}});
+    return others;
+}
+
+payments::Outcome<table::File> read_file_fields(const Request& request, std::string& buffer) {
+    const bool has_text = request.values.contains("table");
+    if (has_text == request.values.contains("file")) {
+        return Err(payments::Error(
+            payments::INVALID_REQUEST,
+            "send either the field 'table' with CSV text or the field 'file' with base64"));
+    }
+    if (has_text) {
+        buffer = request.value("table");
+    } else if (const auto bytes = from_base64(request.value("file"))) {
+        buffer.assign(bytes->begin(), bytes->end());
+    } else {
+        return Err(payments::Error(payments::INVALID_REQUEST,
+                                   "the field 'file' must be padded base64 without line breaks"));
+    }
+    return table::File{
+        .bytes = buffer, .encoding = request.value("encoding"), .sheet = request.value("sheet")};
+}
+
+payments::Outcome<int64_t> read_count_field(const Request& request, std::string_view name,
+                                            int64_t fallback, int64_t max) {
+    const std::string text = request.value(name);
+    int64_t out = fallback;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+    if (!text.empty() &&
+        (error != std::errc() || end != text.data() + text.size() || out < 0 || out > max)) {
+        return Err(payments::Error(
+            payments::INVALID_REQUEST,
+            fmt::format("the field '{}' must be a whole number from 0 to {}", name, max)));
+    }
+    return out;
+}
+
+net::HttpResponse csv_download(std::string body, std::string_view file_name) {
+    return {.content_type = "text/csv; charset=utf-8",
+            .body = std::move(body),
+            .headers = {
+                {"Cache-Control", "no-store"},
+                {"Content-Disposition", fmt::format("attachment; filename=\"{}\"", file_name)}}};
+}
+
 void add_csv_routes(std::vector<Route>& out) {
     out.push_back({.method = "POST",
                    .path = "/api/admin/import",
                    .access = Access::admin,
-                   .description = "Import users from a CSV file",
-                   .fields = {{"table", "CSV text with the columns name and email"}},
+                   .description = "Import users from a file with the columns name and email",
+                   .fields = with_file_fields({}),
                    .response_description =
-                       "An object whose field 'people' is the number of users in the CSV file.",
+                       "The number of rows in the file (field 'people'), and how many of them "
+                       "created an account (field 'created') or changed one (field 'updated').",
                    .handler = post_user_import});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/payroll",
-         .access = Access::admin,
-         .description = "Run a payroll: mint coins for each row of a CSV file",
-         .fields = {{"table", "CSV text with the columns email and amount"},
-                    {"message",
-                     "A message that every recipient of the payroll sees with their payment",
-                     false}},
-         .response_description =
-             "The number of recipients (field 'people'), the total amount, and whether the payroll "
-             "file had already been paid (field 'again'). The request needs an Idempotency-Key "
-             "header.",
-         .handler = post_payroll});
+    add_payroll_routes(out);
 }
 
 }  // namespace otento::api
