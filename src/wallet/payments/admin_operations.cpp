@@ -21,7 +21,12 @@ constexpr std::string_view INSERT_OPERATIONS = R"(
 constexpr std::string_view SELECT_UNCONFIRMED = R"(
     SELECT o.event, p.state, o.amount, count(*), max(p.failure)
     FROM payments p CROSS JOIN admin_operations o
-    WHERE p.state IN ('sending', 'failed') AND p.created_ms >= $1 AND o.payment = p.id
+    WHERE p.state = 'sending' AND p.signer = 'office' AND o.payment = p.id
+    GROUP BY o.event, p.state, o.amount
+    UNION ALL
+    SELECT o.event, p.state, o.amount, count(*), max(p.failure)
+    FROM payments p CROSS JOIN admin_operations o
+    WHERE p.state = 'failed' AND p.created_ms >= $1 AND o.payment = p.id
     GROUP BY o.event, p.state, o.amount
     UNION ALL
     SELECT event, state, amount, count(*), max(failure)

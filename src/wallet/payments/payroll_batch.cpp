@@ -4,6 +4,7 @@
 #include <common/base/utf8.hpp>
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/admin_operations.hpp>
+#include <wallet/payments/payroll_recovery.hpp>
 
 #include <algorithm>
 #include <array>
@@ -269,7 +270,9 @@ Outcome<std::vector<PayrollResult>> compare_payroll(sql::Database& database,
     for (const sql::Row& row : attempts) {
         comparison.add_attempt(row);
     }
-    return comparison.finish(!batch.previous_upload.empty());
+    std::vector<PayrollResult> out = comparison.finish(!batch.previous_upload.empty());
+    TRY_VOID(add_lost_payments(database, batch.id, out));
+    return out;
 }
 
 Outcome<std::vector<PayrollResult>> read_payroll_results(sql::Database& database,

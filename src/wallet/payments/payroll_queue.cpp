@@ -2,8 +2,7 @@
 
 #include <wallet/payments/admin_operations.hpp>
 #include <wallet/payments/approval_limit.hpp>
-
-#include <fmt/format.h>
+#include <wallet/payments/payroll_recovery.hpp>
 
 namespace otento::payments {
 namespace {
@@ -32,7 +31,8 @@ constexpr std::string_view SELECT_PENDING_LINE = R"(
         WHEN EXISTS (SELECT 1 FROM admin_operations
                      WHERE state <> 'created' AND state = 'queued' AND event = r.event) THEN TRUE
         ELSE EXISTS (SELECT 1 FROM payments p CROSS JOIN admin_operations o
-                     WHERE p.state = 'sending' AND o.payment = p.id AND o.event || '' = r.event) END)";
+                     WHERE p.state = 'sending' AND p.signer = 'office' AND o.payment = p.id
+                       AND o.event || '' = r.event) END)";
 
 /// The payment of a line, or the reason why it has none.
 struct LineOutcome {
@@ -40,17 +40,16 @@ struct LineOutcome {
     std::string failure{};
 };
 
-/// Returns the request for a row of SELECT_QUEUED_LINES. Its key depends only on the batch's name
-/// and the person. The contract therefore rejects a second payment even if the database has lost
-/// the first one. The attempt number after "#" is not part of the contract's reference.
+/// Returns the request for a row of SELECT_QUEUED_LINES in a row of SELECT_NEXT_RUN.
 PaymentRequest request_for_line(const sql::Row& run, const sql::Row& line) {
-    return {.kind = Kind::mint,
-            .users = {line.text(4).empty() ? line.text(1) : line.text(4)},
-            .amount = stored_amount(line.text(2)),
-            .note = run.text(2),
-            .idempotency_key =
-                fmt::format("payroll {} {}#{}", run.text(1), line.text(1), line.number(3)),
-            .shared_by_admins = true};
+    PaymentRequest out =
+        payroll_request(run.text(1), line.text(1), static_cast<uint64_t>(line.number(3)));
+    if (!line.text(4).empty()) {
+        out.users = {line.text(4)};  // The account has been merged since the line was queued.
+    }
+    out.amount = stored_amount(line.text(2));
+    out.note = run.text(2);
+    return out;
 }
 
 bool concerns_one_line(const Error& error) {

@@ -38,6 +38,7 @@ CREATE TABLE admin_operations(
 CREATE INDEX admin_operations_payment ON admin_operations(payment);
 CREATE INDEX admin_operations_open ON admin_operations(state, event, position)
     WHERE state <> 'created';
+CREATE INDEX payments_failed ON payments(created_ms) WHERE state = 'failed';
 
 -- A proposal's kind may also be 'grant' or 'payroll'. approvals.hpp describes the columns.
 ALTER TABLE proposals ADD COLUMN note TEXT NOT NULL DEFAULT '';
