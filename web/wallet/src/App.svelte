@@ -1,11 +1,14 @@
 <script lang="ts">
-    import { logIn, logOut, refresh, errorMessage, wallet, watch } from './api.svelte';
+    import { logIn, logOut, reconnect, refresh, errorMessage, wallet, watch } from './api.svelte';
     import Amount from './parts/Amount.svelte';
     import Entries from './parts/Entries.svelte';
+    import Confirmation from './parts/Confirmation.svelte';
+    import IndexNotice from './parts/IndexNotice.svelte';
     import Pay from './parts/Pay.svelte';
     import Audit from './views/Audit.svelte';
     import Profile from './views/Profile.svelte';
     import Admin from './views/Admin.svelte';
+    import Payroll from './views/Payroll.svelte';
     import Status from './views/Status.svelte';
     import { changeLanguage, language, t, type MessageKey } from './messages.svelte';
 
@@ -14,6 +17,7 @@
         { view: 'history', roles: ['user', 'auditor', 'admin'] },
         { view: 'profile', roles: ['user', 'auditor', 'admin'] },
         { view: 'audit', roles: ['auditor', 'admin'] },
+        { view: 'payroll', roles: ['admin'] },
         { view: 'administration', roles: ['admin'] },
     ];
     const RECONNECT_MS = 2000;
@@ -22,15 +26,17 @@
     let problem = $state('');
     const allowedViews = $derived(VIEWS.filter(({ roles }) => wallet.me && roles.includes(wallet.me.person.role)));
     // #/office is an alias that keeps bookmarks working.
-    const currentHash = $derived(hash === '#/office' ? '#/administration' : hash);
+    const currentHash = $derived(hash === '#/office' ? '#/administration' : hash.split('?')[0]);
+    const batchName = $derived(new URLSearchParams(hash.split('?')[1]).get('batch') ?? '');
+    const ledgerIsDown = $derived(wallet.me?.ledger === false);
     const view = $derived(
         hash === '#/status' ? 'status' : (allowedViews.find((one) => `#/${one.view}` === currentHash)?.view ?? 'home'),
     );
 
     void refresh().then(watch);
     $effect(() => {
-        if (!wallet.offline) return undefined;
-        const timer = setInterval(() => void refresh().then(watch), RECONNECT_MS);
+        if (!wallet.offline && !ledgerIsDown) return undefined;
+        const timer = setInterval(() => void reconnect(), RECONNECT_MS);
         return () => {
             clearInterval(timer);
         };
@@ -80,6 +86,7 @@
 <main>
     {#if wallet.me}
         {#if wallet.me.paused}<p class="notice" role="status">{t('paused')}</p>{/if}
+        {#if ledgerIsDown}<p class="notice" role="status">{t('ledgerDown')}</p>{/if}
         {#if view === 'home'}
             <section class="balance">
                 <h1><span class="label">{t('balance')}</span> <Amount value={wallet.me.balance} /></h1>
@@ -88,16 +95,21 @@
             <div class="forms"><Pay /><Pay bonus /></div>
             <section class="panel">
                 <h2>{t('bonuses')}</h2>
+                <IndexNotice />
                 <Entries path="/api/feed" />
             </section>
         {:else if view === 'history'}
             <h1>{t('history')}</h1>
+            <IndexNotice />
             <p><a href="/api/history.csv" download>{t('exportCsv')}</a></p>
             <section class="panel"><Entries path="/api/history" /></section>
         {:else if view === 'status'}<Status />
         {:else if view === 'profile'}<Profile />
         {:else if view === 'audit'}<Audit />
+        {:else if view === 'payroll'}<Payroll {batchName} />
         {:else if view === 'administration'}<Admin />{/if}
+    {:else if !wallet.loggedOut}
+        {#if view === 'status'}<Status />{:else if wallet.offline}<h1>{t('wallet')}</h1>{/if}
     {:else if wallet.start}
         <h1>{t('logInTitle')}</h1>
         {#if wallet.start.logIn === 'demo'}
@@ -114,9 +126,10 @@
         {:else}<p>{t('noLogIn')}</p>{/if}
         <p role="alert" class="problem">{problem}</p>
     {/if}
+    <Confirmation />
 </main>
 <footer>
-    {#if wallet.me}<p>
+    {#if !wallet.loggedOut}<p>
             <a href="#/status" aria-current={view === 'status' ? 'page' : undefined}>{t('status')}</a>
         </p>{/if}
     <p><a href="./openapi.json">API</a></p>

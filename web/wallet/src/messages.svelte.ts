@@ -1,6 +1,9 @@
-// All text of the web wallet, in English and Japanese.
+// The text of the web wallet, in English and Japanese.
+import { ADMIN_MESSAGES, JAPANESE_ERRORS } from './admin-messages';
+
 const MESSAGES = {
     en: {
+        ...ADMIN_MESSAGES.en,
         wallet: 'Wallet',
         home: 'Home',
         history: 'History',
@@ -46,6 +49,11 @@ const MESSAGES = {
         from: 'from',
         exportCsv: 'Export as CSV',
         minted: 'Minted by an administrator',
+        burned: 'Removed by an administrator',
+        moreMatches: 'More users match. Type more of the name or address.',
+        ledgerDown: 'The blockchain is not responding, so your balance may be out of date and payments must wait.',
+        behind: 'The wallet is catching up with the blockchain. Recent entries may be missing.',
+        waitingReason: 'Reason for the delay',
         teamwork: 'Teamwork',
         help: 'Help',
         idea: 'Idea',
@@ -64,8 +72,6 @@ const MESSAGES = {
         admin: 'administrator',
         person: 'User',
         importUsers: 'Import users',
-        importHelp: 'Choose a CSV file with the columns name and email.',
-        imported: 'users imported or already registered',
         agrees: 'All balances match the blockchain',
         differs: 'Some balances do not match the blockchain',
         supply: 'Total supply',
@@ -77,12 +83,8 @@ const MESSAGES = {
         waiting: 'Awaiting approval by a second administrator',
         limit: 'Set approval limit',
         proposed: 'Submitted. A second administrator must approve it.',
-        payroll: 'Run payroll',
-        payrollHelp: 'Choose a CSV file with the columns email and amount.',
         auditLog: 'Administrator audit log',
         rejections: 'Rejected requests',
-        paid: 'employees paid. Total:',
-        paidAlready: 'This payroll file was already paid this month. No employee was paid twice.',
         tokens: 'API tokens',
         tokensHelp:
             'An API token lets a program act on your behalf. Copy a new token immediately: it is shown only once.',
@@ -99,6 +101,7 @@ const MESSAGES = {
         offline: 'The wallet is not responding. This page will reconnect automatically.',
     },
     ja: {
+        ...ADMIN_MESSAGES.ja,
         wallet: 'ウォレット',
         home: 'ホーム',
         history: '履歴',
@@ -112,7 +115,7 @@ const MESSAGES = {
         demo: 'デモ用の画面です。誰でも選べます。',
         noLogIn: 'ログインの設定がまだありません。',
         balance: '残高',
-        allowanceLeft: '贈れる残り',
+        allowanceLeft: '贈れるコイン',
         paused: 'コインは一時停止中です。管理者が再開するまで動きません。',
         pay: '送る',
         give: 'ボーナスを贈る',
@@ -121,7 +124,7 @@ const MESSAGES = {
         message: 'メッセージ',
         reason: '理由',
         category: '種類',
-        privateMessage: 'お二人だけが読めます。',
+        privateMessage: 'あなたと相手だけに表示されます。',
         publicMessage: '全員が読めます。',
         sending: '送信中…',
         done: '完了しました',
@@ -142,8 +145,13 @@ const MESSAGES = {
         more: 'さらに表示',
         gave: '→',
         from: '←',
-        exportCsv: '表計算用に保存',
+        exportCsv: 'CSVをダウンロード',
         minted: '管理者による発行',
+        burned: '管理者による回収',
+        moreMatches: 'ほかにも該当する人がいます。名前やメールアドレスを続けて入力してください。',
+        ledgerDown: '台帳に接続できません。残高が最新でない可能性があり、送金は復旧後に処理されます。',
+        behind: '台帳と同期しています。最近の取引がまだ表示されていない可能性があります。',
+        waitingReason: '遅延の理由',
         teamwork: 'チームワーク',
         help: '手助け',
         idea: 'アイデア',
@@ -162,8 +170,6 @@ const MESSAGES = {
         admin: '管理者',
         person: '社員',
         importUsers: '社員の取り込み',
-        importHelp: '「氏名」と「メール」の列がある表（CSV）を選んでください。',
-        imported: '人を登録しました',
         agrees: 'すべての残高が台帳と一致しています',
         differs: '一致しない残高があります',
         supply: '発行総額',
@@ -173,15 +179,11 @@ const MESSAGES = {
         approve: '承認',
         withdraw: '取り下げ',
         waiting: '二人目の管理者の承認待ち',
-        limit: '一人でできる上限',
+        limit: '単独承認の上限額を設定',
         proposed: '別の管理者の承認が必要です',
-        payroll: '給与の支払い',
-        payrollHelp: '「メール」と「金額」の列がある表を選んでください。',
         auditLog: '管理者の操作',
         rejections: '拒否された操作',
-        paid: '人に支払いました:',
-        paidAlready: 'この表は今月すでに支払い済みです。今回は支払っていません。',
-        tokens: 'プログラム',
+        tokens: 'API連携',
         tokensHelp: 'トークンを持つプログラムはあなたの代わりに動きます。表示は一度だけです。',
         name: '名前',
         scopes: 'できること',
@@ -205,10 +207,16 @@ const initialLanguage = (): Language =>
         : 'en';
 const selected = $state<{ language: Language }>({ language: initialLanguage() });
 
-/** Returns a message in the selected language. */
-export const t = (key: MessageKey) => MESSAGES[selected.language][key];
+/** Returns a message in the selected language, with `values` in place of its {names}. */
+export const t = (key: MessageKey, values: Record<string, string | number> = {}) =>
+    MESSAGES[selected.language][key].replace(
+        /\{(\w+)\}/g,
+        (_, name: string) => values[name]?.toLocaleString('en') ?? '',
+    );
+/** Returns a Japanese summary of an error code if that language is selected. The server's messages are English. */
+export const errorSummary = (code: string) => (selected.language === 'ja' ? (JAPANESE_ERRORS[code] ?? '') : '');
 /** Translates text that is a message key, such as a bonus category, and returns other text unchanged. */
-export const translateIfKnown = (key: string) => (key in MESSAGES.en ? t(key as MessageKey) : key);
+export const translateIfKnown = (key: string) => (Object.hasOwn(MESSAGES.en, key) ? t(key as MessageKey) : key);
 export const language = () => selected.language;
 export function changeLanguage() {
     selected.language = selected.language === 'ja' ? 'en' : 'ja';

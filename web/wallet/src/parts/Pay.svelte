@@ -1,6 +1,7 @@
 <script lang="ts">
-    import { get, refresh, submitPayment, errorMessage, wallet, type User } from '../api.svelte';
+    import { refresh, submitPayment, errorMessage, wallet, type User } from '../api.svelte';
     import { t, type MessageKey } from '../messages.svelte';
+    import UserPicker from './UserPicker.svelte';
 
     let { bonus = false }: { bonus?: boolean } = $props();
 
@@ -8,30 +9,12 @@
     const path = $derived(bonus ? '/api/bonuses' : '/api/payments');
     const id = $props.id();
 
-    let find = $state('');
-    let found = $state<User[]>([]);
-    let searched = $state(false);
     let to = $state<User | null>(null);
     let amount = $state('');
     let message = $state('');
     let category = $state<string>('teamwork');
     let phase = $state<'ready' | 'sending' | 'done' | 'failed'>('ready');
     let problem = $state('');
-    // Each payment has one idempotency key, however often the user presses the button.
-    let idempotencyKey = crypto.randomUUID();
-
-    async function search() {
-        to = null;
-        const typed = find;
-        const users = typed ? await get<User[]>('/api/users', { find: typed }).catch(() => []) : [];
-        if (typed !== find) return;
-        found = users;
-        searched = typed !== '';
-    }
-
-    function choose(person: User) {
-        [to, find, found, searched] = [person, person.name, [], false];
-    }
 
     async function send(event: SubmitEvent) {
         event.preventDefault();
@@ -42,43 +25,24 @@
             const payment = await submitPayment(
                 path,
                 { to: to?.id ?? '', amount, ...(message ? { message } : {}), ...(bonus ? { category } : {}) },
-                idempotencyKey,
+                (reason) => {
+                    problem = reason;
+                },
             );
             phase = payment.state === 'done' ? 'done' : 'failed';
             problem = payment.failure;
-            if (phase === 'done') [find, to, amount, message] = ['', null, '', ''];
+            if (phase === 'done') [to, amount, message] = [null, '', ''];
         } catch (error) {
             phase = 'failed';
             problem = errorMessage(error);
         }
-        idempotencyKey = crypto.randomUUID();
         void refresh();
     }
 </script>
 
 <form class="panel pay" onsubmit={send}>
     <h2>{t(bonus ? 'give' : 'pay')}</h2>
-    <label for="{id}-to">{t('to')}</label>
-    <div class="choose">
-        <input
-            id="{id}-to"
-            type="search"
-            autocomplete="off"
-            required
-            placeholder={t('find')}
-            bind:value={find}
-            oninput={search}
-        />
-        {#if found.length > 0}
-            <ul>
-                {#each found as person (person.id)}<li>
-                        <button type="button" onclick={() => choose(person)}>
-                            {person.name} <span class="muted">{person.email}</span>
-                        </button>
-                    </li>{/each}
-            </ul>
-        {:else if searched && !to}<p class="muted">{t('noMatch')}</p>{/if}
-    </div>
+    <UserPicker label={t('to')} path="/api/users" bind:user={to} />
     <label for="{id}-amount">{t('amount')}</label>
     <span class="with-symbol">
         <input id="{id}-amount" type="text" inputmode="decimal" autocomplete="off" required bind:value={amount} />
@@ -104,7 +68,7 @@
     <div class="outcome">
         <button type="submit" class="main" disabled={phase === 'sending' || !to}>{t(bonus ? 'give' : 'pay')}</button>
         <p role="status">
-            {#if phase === 'sending'}{t('sending')}{:else if phase === 'done'}<span class="badge good">
+            {#if phase === 'sending'}{t('sending')} {problem}{:else if phase === 'done'}<span class="badge good">
                     {t('done')}
                 </span>
             {:else if phase === 'failed'}<span class="badge bad">{t('failed')}</span> {problem}{/if}

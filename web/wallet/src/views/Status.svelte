@@ -8,6 +8,8 @@
         block: number;
         waiting: number;
         waitingMs: number;
+        waitingReason: string;
+        behind: boolean;
         version: string;
     }
     const POLL_MS = 2000;
@@ -37,12 +39,15 @@
 <h1>{t('status')}</h1>
 {#if status}
     <p><span class={['badge', good ? 'good' : 'bad']}>{t(good ? 'healthy' : 'delayed')}</span></p>
+    {#if status.behind}<p class="notice">{t('behind')}</p>{/if}
     <section class="panel">
         <dl class="facts">
             <dt>{t('ledger')}</dt>
             <dd>{status.ledger ? `${t('block')} ${status.block}` : problem}</dd>
             <dt>{t('pendingPayments')}</dt>
             <dd>{status.waiting}</dd>
+            {#if status.waitingReason}<dt>{t('waitingReason')}</dt>
+                <dd>{status.waitingReason}</dd>{/if}
             <dt>{t('version')}</dt>
             <dd>{status.version}</dd>
         </dl>
