@@ -19,6 +19,11 @@ Outcome<uint256> parse_wage(const Coin& coin, std::string_view text) {
     } else if (text.starts_with(coin.symbol)) {
         text.remove_prefix(coin.symbol.size());
     }
+    if (text.find("E+") != std::string_view::npos) {
+        return Err(Error(INVALID_AMOUNT,
+                         "the amount has an exponent, so the spreadsheet may have rounded it; "
+                         "format the column as a number"));
+    }
     TRY(const uint256 amount, parse_coin_amount(coin, text));
     TRY_VOID(check_summable(amount));
     return amount;

@@ -70,7 +70,6 @@
 <p><a href="#/payroll">{t('allBatches')}</a></p>
 {#if problem}<p class="notice" role="alert">{problem}</p>{/if}
 {#if batch}
-    {@const shown = batch}
     <section class="panel batch">
         <h2>{batch.name}</h2>
         <p role="status"><span class={badgeOf(batch.state)}>{t(`batch_${batch.state}`)}</span></p>
@@ -105,7 +104,7 @@
                     class="main"
                     disabled={activity.busy}
                     onclick={() => {
-                        confirm(shown);
+                        if (batch) confirm(batch);
                     }}
                 >
                     {t(

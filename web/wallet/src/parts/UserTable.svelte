@@ -41,6 +41,8 @@
             return t(state === 'proposed' ? 'proposed' : 'done');
         }, question);
 
+    const isLocked = (person: User) => activity.busy || person.mergedInto !== '';
+
     // Each control shows the stored value until the server has accepted the change.
     function changeRole(person: User, select: HTMLSelectElement) {
         const role = select.value as User['role'];
@@ -81,14 +83,13 @@
         </thead>
         <tbody>
             {#each users as person (person.id)}
-                {@const disabled = activity.busy || person.mergedInto !== ''}
                 <tr>
                     <th scope="row"><UserDetails user={person} withId /></th>
                     <td>
                         <select
                             aria-label="{t('role')}: {userLabel(person)}"
                             value={person.role}
-                            {disabled}
+                            disabled={isLocked(person)}
                             onchange={(event) => {
                                 changeRole(person, event.currentTarget);
                             }}
@@ -103,7 +104,7 @@
                             type="checkbox"
                             aria-label="{t('active')}: {userLabel(person)}"
                             checked={person.active}
-                            {disabled}
+                            disabled={isLocked(person)}
                             onchange={(event) => {
                                 toggleActive(person, event.currentTarget);
                             }}
