@@ -39,6 +39,8 @@ await suite("the wallet's pages in a browser", async () => {
     });
     const desk = await open(browser, `${wallet.url}/`, { size: 'desktop' });
     const phone = await open(browser, `${wallet.url}/`, { size: 'phone' });
+    // Most steps wait for the ledger, which can be slow on a busy machine.
+    for (const { context } of [desk, phone]) context.setDefaultTimeout(60_000);
     // The browser logs the error responses that this test provokes as errors.
     const real = (window) => window.problems.filter((text) => !/status of (40[03]|50[23])/.test(text));
 
@@ -118,7 +120,7 @@ await suite("the wallet's pages in a browser", async () => {
         const requests = [];
         desk.page.on('request', (request) => requests.push(new URL(request.url()).pathname));
         await give('new');
-        await desk.page.getByText('thanks new.').waitFor({ timeout: 60_000 });
+        await desk.page.getByText('thanks new.').waitFor();
         assert.equal(await desk.page.locator('.entries > li').count(), 57);
         assert.ok(Math.abs((await oldest.boundingBox()).y - y) < 2, 'the entry has kept its place');
         assert.ok(!requests.includes('/api/me'), `the page requested ${requests}`);
@@ -193,7 +195,7 @@ await suite("the wallet's pages in a browser", async () => {
         }
         await merge.getByRole('button', { name: 'Merge' }).click();
         await answer(desk.page, /Close the account of Renée Côté \(rc2@/);
-        await desk.page.getByText(/Merge Renée Côté \(rc2@example.com\) into/).waitFor();
+        await desk.page.getByText(/Merge Renée Côté \(rc2@example.com\) \w+ into/).waitFor();
         await inspect(desk, 'merge');
     });
 
@@ -211,7 +213,7 @@ await suite("the wallet's pages in a browser", async () => {
         await desk.page.getByRole('button', { name: 'Pay now' }).click();
         assert.equal((await aoi.get('/api/admin/payrolls'))[0].state, 'ready', 'choosing a file pays nothing');
         await answer(desk.page, 'Pay 301.00 SUN');
-        await desk.page.getByText('Complete').waitFor({ timeout: 60_000 });
+        await desk.page.getByText('Complete').waitFor();
         await preview('email,amount\r\nz1@example.com,2\r\nz0@example.com,300\r\n');
         await desk.page.getByText('Already paid 1.00 SUN').waitFor();
         assert.equal(await desk.page.getByRole('button', { name: 'Pay now' }).count(), 0);
@@ -231,7 +233,7 @@ await suite("the wallet's pages in a browser", async () => {
         await inspect(phone, 'payroll-phone');
         await phone.page.getByRole('button', { name: '承認', exact: true }).click();
         await answer(phone.page, '合計 5,000.00 SUN', '実行する');
-        await phone.page.getByRole('row', { name: /Zed 12.*支給済み/ }).waitFor({ timeout: 60_000 });
+        await phone.page.getByRole('row', { name: /Zed 12.*支給済み/ }).waitFor();
     });
 
     step('an outage shows a notice and the status, not the login question', async () => {

@@ -10,9 +10,9 @@ constexpr Field SUPPLY_MESSAGE_FIELD{"message",
                                      "An explanation that the user sees in their history", false};
 constexpr std::string_view SUPPLY_RESPONSE =
     "The payment that mints or burns the coins. If the amount exceeds what remains of your "
-    "approval limit, the "
-    "response is instead a proposal with the state 'proposed', which a second administrator must "
-    "approve. Send an Idempotency-Key header so that a retry has no further effect.";
+    "approval limit, the response is instead a proposal with the state 'proposed', which a second "
+    "administrator must approve. Send an Idempotency-Key header so that a retry has no further "
+    "effect.";
 
 template <payments::Kind KIND>
 HandlerResult post_supply_change(Request& request) {

@@ -92,12 +92,15 @@ payments::Outcome<void> write_payroll_line(jsonrpc::Writer& out, const Request& 
     return {};
 }
 
-HandlerResult batch_response(Request& request, const PayrollBatch& batch, const LinePage& page) {
+HandlerResult batch_response(Request& request, PayrollBatch batch, const LinePage& page) {
     const unsigned decimals = request.context.coin.decimals;
     TRY(const auto results, payments::read_payroll_results(request.database, batch));
     TRY(const auto usage,
         payments::read_limit_usage(request.database, request.caller().id, payments::now_ms()));
     const payments::PayrollTotals totals = payments::sum_payroll(results);
+    if (batch.state == PayrollBatch::State::ready && totals.due_people == 0) {
+        batch.state = PayrollBatch::State::done;  // For example after a database restore.
+    }
     jsonrpc::Writer out;
     write_batch_members(out.begin_object(), batch, decimals);
     out.key("duePeople").number(totals.due_people);

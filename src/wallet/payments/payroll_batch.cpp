@@ -84,17 +84,19 @@ Outcome<std::vector<PayrollBatch>> with_progress(sql::Database& database,
             batch.state = invalid;
         } else if (!batch.proposal_id.empty()) {
             batch.state = proposed;
-        } else if (!batch.is_confirmed) {
+        } else if (runs[i].empty()) {
             batch.state = ready;
         } else {
-            // A later run may have paid the lines that failed, so compare them one by one.
+            // Only the lines show what a later run or upload has left to pay.
             const auto has_failed = [&](const sql::Row& run) {
                 return unconfirmed[run.text(0)].failed > 0;
             };
             batch.state = done;
-            if (std::ranges::any_of(runs[i], has_failed)) {
+            if (!batch.is_confirmed || std::ranges::any_of(runs[i], has_failed)) {
                 TRY(const auto results, read_payroll_results(database, batch));
-                batch.state = sum_payroll(results).due_people > 0 ? failed : done;
+                if (sum_payroll(results).due_people > 0) {
+                    batch.state = batch.is_confirmed ? failed : ready;
+                }
             }
         }
     }

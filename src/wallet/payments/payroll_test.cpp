@@ -59,6 +59,7 @@ TEST_F(PayrollTest, pays_a_person_once_however_the_file_or_name_is_changed) {
     const PayrollBatch first = upload("jo@x,300\nkim@x,200");
     confirm(aoi, first);
     settle();
+    EXPECT_EQ(upload("kim@x,200\njo@x,300").state, PayrollBatch::State::done);
     const PayrollBatch second = upload("lee@x,5\r\njo@x,301\r\n", " ＭＡＹ　 Wages");
     EXPECT_EQ(report(), "ready|2 ready added|3 done changed conflict|0 done removed conflict");
     EXPECT_EQ(confirm_payroll(as(aoi), first.name, first.upload).error().code, PAYROLL_CHANGED);

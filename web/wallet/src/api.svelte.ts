@@ -190,3 +190,7 @@ export function errorMessage(error: unknown) {
 
 /** Returns a user's name with their address, or with the start of their ID if they have none, to tell namesakes apart. */
 export const userLabel = (user: User) => `${user.name} (${user.email || user.id.slice(0, 8)})`;
+
+/** Returns a label that also tells apart duplicate accounts, which can share a name and an address. */
+export const accountLabel = (user: User) =>
+    user.email ? `${userLabel(user)} ${user.id.slice(0, 8)}` : userLabel(user);

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { Activity } from '../actions.svelte';
-    import { get, post, userLabel, type User } from '../api.svelte';
+    import { accountLabel, get, post, type User } from '../api.svelte';
     import { t } from '../messages.svelte';
     import ActivityStatus from './ActivityStatus.svelte';
     import Pager from './Pager.svelte';
@@ -33,14 +33,13 @@
     function merge() {
         if (!duplicate || !kept) return;
         const body = { duplicate: duplicate.id, into: kept.id };
-        const label = (user: User) => `${userLabel(user)} ${user.id.slice(0, 8)}`;
         void activity.run(
             async () => {
                 const { state } = await post<{ state: string }>('/api/admin/merge', body);
                 [duplicate, kept] = [null, null];
                 return t(state === 'proposed' ? 'proposed' : 'done');
             },
-            t('askMerge', { user: label(duplicate), into: label(kept) }),
+            t('askMerge', { user: accountLabel(duplicate), into: accountLabel(kept) }),
         );
     }
 </script>

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { Activity, coins, describeAction, type ActionDetails } from '../actions.svelte';
-    import { get, post, userLabel, wallet, type User } from '../api.svelte';
+    import { accountLabel, get, post, wallet, type User } from '../api.svelte';
     import { t } from '../messages.svelte';
     import { batchLink } from '../payroll';
     import ActivityStatus from './ActivityStatus.svelte';
@@ -61,8 +61,8 @@
                 note: '',
                 mine: proposer.id === wallet.me?.person.id,
                 text: t(into ? 'action_merge' : 'action_admin', {
-                    user: userLabel(user),
-                    into: into ? userLabel(into) : '',
+                    user: accountLabel(user),
+                    into: into ? accountLabel(into) : '',
                 }),
                 routes: 'user-changes/',
             })),

@@ -19,6 +19,7 @@
         supply: string;
         accounts: Account[];
         ownerless: Account[];
+        mismatches: Account[];
         next: string;
     }
     interface Rejection {
@@ -67,6 +68,17 @@
             {#each reconciliation.ownerless as { address, counted } (address)}<li>
                     <span class="mono">{address}</span>
                     <Amount value={counted} />
+                </li>{/each}
+        </ul>
+    </section>
+{/if}
+{#if reconciliation?.mismatches.length}
+    <section class="panel">
+        <h2>{t('differs')}</h2>
+        <ul class="entries">
+            {#each reconciliation.mismatches as { owner, address, counted, ledger } (address)}<li>
+                    {owner} <span class="mono">{address}</span>
+                    {t('counted')}: <Amount value={counted} /> · {t('ledger')}: <Amount value={ledger} />
                 </li>{/each}
         </ul>
     </section>
