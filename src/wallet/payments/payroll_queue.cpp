@@ -4,11 +4,16 @@
 #include <wallet/payments/approval_limit.hpp>
 #include <wallet/payments/payroll_recovery.hpp>
 
+#include <algorithm>
+
 namespace otento::payments {
 namespace {
 
-/// The number of lines in one transaction. On SQLite, other payments wait until it ends.
+// On SQLite, other payments wait until a transaction ends. A transaction therefore takes no further
+// lines after a time limit, which matters if the treasury key is in a slow device.
 constexpr int64_t LINES_PER_TRANSACTION = 250;
+constexpr size_t LINES_PER_SIGNER_CALL = 25;
+constexpr uint64_t TRANSACTION_TIME_LIMIT_MS = 100;
 /// The number of pending payments above which the queue waits for the ledger.
 constexpr uint64_t PAYROLL_BACKLOG_MAX = 2'000;
 
@@ -107,14 +112,19 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
         for (const sql::Row& line : lines) {
             requests.push_back(request_for_line(run, line));
         }
-        TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, requests));
+        const uint64_t deadline_ms = now_ms() + TRANSACTION_TIME_LIMIT_MS;
         std::vector<AdminOperation> operations;
-        operations.reserve(lines.size());
-        for (size_t i = 0; i < lines.size(); ++i) {
-            operations.push_back({.position = static_cast<uint64_t>(lines[i].number(0)),
-                                  .payment_id = outcomes[i].payment_id,
-                                  .failure = outcomes[i].failure});
-        }
+        do {
+            const size_t first = operations.size();
+            const auto part = std::span(requests).subspan(
+                first, std::min(LINES_PER_SIGNER_CALL, requests.size() - first));
+            TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, part));
+            for (size_t i = 0; i < outcomes.size(); ++i) {
+                operations.push_back({.position = static_cast<uint64_t>(lines[first + i].number(0)),
+                                      .payment_id = outcomes[i].payment_id,
+                                      .failure = outcomes[i].failure});
+            }
+        } while (operations.size() < requests.size() && now_ms() < deadline_ms);
         TRY_VOID(store_operations(database, run.text(0), operations));
         return true;
     });

@@ -81,6 +81,22 @@ TEST_F(PayrollTest, counts_a_payment_to_an_account_that_was_merged_since) {
     EXPECT_EQ(minted(jo) + minted(kim), 300);
 }
 
+TEST_F(PayrollTest, pays_each_line_of_a_batch_that_needs_several_transactions) {
+    std::string people = "name,email";
+    std::string lines;
+    for (int i = 1; i <= 260; ++i) {
+        people += "\nEmployee,e" + std::to_string(i) + "@x";
+        lines += "e" + std::to_string(i) + "@x," + std::to_string(i) + "\n";
+    }
+    ASSERT_TRUE(import_users(as(aoi), {people}));
+    const PayrollBatch batch = upload(lines);
+    confirm(aoi, batch);
+    settle();
+    const PayrollTotals totals = sum_payroll(*read_payroll_results(*database, batch));
+    EXPECT_EQ(totals.paid_people, 260u);
+    EXPECT_EQ(totals.conflicts, 0u);
+}
+
 TEST_F(PayrollTest, retries_only_the_failed_lines) {
     const PayrollBatch batch = upload("jo@x,1\nkim@x,2");
     ASSERT_TRUE(confirm_payroll(as(aoi), batch.name, batch.upload));
