@@ -17,6 +17,8 @@ find_program(NODE_PROGRAM node HINTS ${CMAKE_SOURCE_DIR}/build/tools/node/bin RE
 pkg_check_modules(secp256k1 REQUIRED IMPORTED_TARGET libsecp256k1)
 pkg_check_modules(gmp REQUIRED IMPORTED_TARGET gmp)
 if(NOT OTENTO_DRAFT)  # Of the wallet and the console.
+  pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
+  pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
   find_package(SQLite3 REQUIRED)
   find_package(PostgreSQL REQUIRED)
   pkg_check_modules(mozjs REQUIRED IMPORTED_TARGET mozjs-102)

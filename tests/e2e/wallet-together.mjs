@@ -75,9 +75,9 @@ async function payroll({ aoi, genki }) {
     check(!first.again && second.again && await paid() === '4000',
         `a payroll that a colleague has paid is not paid again: ${await paid()}`);
     await aoi.post('/api/admin/payroll', wages(1), 'overtime');
-    const other = await genki.post('/api/admin/payroll', wages(2), 'overtime');
-    check(!other.again && await paid() === '4600',
-        `a different payroll is paid, even with a colleague's idempotency key: ${await paid()}`);
+    const other = await genki.post('/api/admin/payroll', wages(2), 'overtime').catch((error) => error);
+    check(other.status === 409 && await paid() === '4200',
+        `other amounts for a batch that a colleague has paid are rejected: ${await paid()}`);
 }
 
 async function proposal({ aoi, genki, hikari, emi }) {

@@ -1,11 +1,10 @@
-// Feeds arbitrary bytes to the wallet's parsers: amounts, CSV files, contract data, token claims,
+// Feeds arbitrary bytes to the wallet's parsers: amounts, contract data, token claims,
 // URL queries, cookies and signer requests.
 #include <wallet/api/login.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/money/csv.hpp>
 
 namespace {
 
@@ -29,12 +28,6 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     const std::string text(reinterpret_cast<const char*>(data), size);
     if (const auto amount = money::parse_amount(text, 2)) {
         ASSERT(*money::parse_amount(money::format_amount(*amount, 2), 2) == *amount);
-    }
-    if (const auto table = money::read_csv(text)) {
-        for (const auto& row : *table) {
-            ASSERT(!row.empty());
-        }
-        static_cast<void>(money::read_csv(money::write_csv(*table)));
     }
     const Bytes bytes = to_bytes(bytes_of(text));
     static_cast<void>(coin::describe_revert(bytes, 2));

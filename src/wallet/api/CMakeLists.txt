@@ -3,6 +3,6 @@ otento_module(api
   DEPS cli identity payments
   LIBS fmt::fmt
   SOURCES access.cpp admin_handlers.cpp approval_handlers.cpp audit_handlers.cpp chat_handlers.cpp context.cpp
-    csv_handlers.cpp dispatch.cpp errors.cpp history_handlers.cpp login.cpp openapi.cpp payment_handlers.cpp routes.cpp
+    csv_handlers.cpp payroll_handlers.cpp dispatch.cpp errors.cpp history_handlers.cpp login.cpp openapi.cpp payment_handlers.cpp routes.cpp
     job_list.cpp jobs.cpp server.cpp status_handlers.cpp token_handlers.cpp user_handlers.cpp ${page_files}
   TESTS api_test.cpp)

@@ -29,6 +29,8 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::USER_NOT_FOUND, 404},
     {payments::PAYMENT_NOT_FOUND, 404},
     {payments::PROPOSAL_NOT_FOUND, 404},
+    {payments::PAYROLL_NOT_FOUND, 404},
+    {payments::PAYROLL_CHANGED, 409},
     {payments::ROUTE_NOT_FOUND, 404},
     {payments::METHOD_NOT_ALLOWED, 405},
     {payments::IDEMPOTENCY_KEY_REUSED, 409},

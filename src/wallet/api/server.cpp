@@ -38,6 +38,7 @@ class HttpWalletServer final : public Server {
             net::HttpServer::start({.host = host,
                                     .port = port,
                                     .threads = 4,
+                                    .body_bytes_max = size_t{12} << 20,  // 8 MiB in base64.
                                     .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
                                    [this](net::HttpRequest http, net::HttpRespond respond) {
                                        dispatch(context_, http, respond);

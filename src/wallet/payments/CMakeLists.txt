@@ -25,8 +25,10 @@ std::span<const otento::payments::Migration> otento::payments::migrations() noex
 ]])
 
 otento_module(payments
-  DEPS coin custody jwt money sql
+  DEPS coin custody jwt money sql table
   LIBS fmt::fmt
-  SOURCES admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
+  SOURCES admin_operations.cpp approval_limit.cpp payroll.cpp payroll_batch.cpp payroll_file.cpp payroll_queue.cpp
+    payroll_recovery.cpp proposals.cpp
+    admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
     reconciliation.cpp recovery.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
-  TESTS payments_test.cpp)
+  TESTS approvals_test.cpp payroll_test.cpp payments_test.cpp)

@@ -15,8 +15,8 @@ inline constexpr ErrorCode INVALID_AMOUNT{
     "Send a positive decimal number without thousands separators, such as 1234.50."};
 inline constexpr ErrorCode INVALID_CSV{
     "INVALID_CSV",
-    "The uploaded CSV file cannot be parsed, lacks a column or has an invalid row. No row was "
-    "applied.",
+    "The uploaded CSV file or workbook cannot be read, is ambiguous, lacks a column or has an "
+    "invalid row. No row was applied.",
     "Correct the line that the message names and upload the file again."};
 inline constexpr ErrorCode IDEMPOTENCY_KEY_REQUIRED{
     "IDEMPOTENCY_KEY_REQUIRED", "The Idempotency-Key header is missing or longer than 100 bytes.",
@@ -64,10 +64,8 @@ inline constexpr ErrorCode SELF_APPROVAL{"SELF_APPROVAL",
                                          "Ask another administrator to approve the proposal."};
 inline constexpr ErrorCode APPROVAL_LIMIT_EXCEEDED{
     "APPROVAL_LIMIT_EXCEEDED",
-    "The total of a payroll file is above the approval limit, which is the most that one "
-    "administrator may mint or burn alone.",
-    "Raise the approval limit, have a second administrator approve the increase, and upload the "
-    "payroll file again."};
+    "Only earlier releases return this code, for a payroll above the approval limit.",
+    "Upgrade otento-wallet, which turns such a payroll into a proposal."};
 inline constexpr ErrorCode SIGNING_POLICY_VIOLATION{
     "SIGNING_POLICY_VIOLATION",
     "The signer rejected the transaction, usually because a daily limit would be exceeded.",
@@ -81,6 +79,11 @@ inline constexpr ErrorCode PAYMENT_NOT_FOUND{
 inline constexpr ErrorCode PROPOSAL_NOT_FOUND{
     "PROPOSAL_NOT_FOUND", "The proposal does not exist, or was already approved or withdrawn.",
     "List the open proposals with /api/admin/proposals."};
+inline constexpr ErrorCode PAYROLL_NOT_FOUND{"PAYROLL_NOT_FOUND", "No payroll batch has this name.",
+                                             "List the batches with /api/admin/payrolls."};
+inline constexpr ErrorCode PAYROLL_CHANGED{
+    "PAYROLL_CHANGED", "The payroll batch has changed since it was previewed or proposed.",
+    "Check the batch's current preview, and confirm it again."};
 inline constexpr ErrorCode ROUTE_NOT_FOUND{"ROUTE_NOT_FOUND",
                                            "The wallet has no route or page at this path.",
                                            "See /openapi.json for the available routes."};

@@ -5,6 +5,8 @@
 #include <wallet/payments/csv_import.hpp>
 #include <wallet/payments/history.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/payments/payroll.hpp>
+#include <wallet/payments/payroll_queue.hpp>
 #include <wallet/payments/rejections.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/sessions.hpp>
@@ -279,7 +281,8 @@ TEST_F(PaymentsTest, mints_above_the_limit_once_after_a_second_approval) {
     EXPECT_EQ(approve_proposal(as(genki), id).error().code, PROPOSAL_NOT_FOUND);
     EXPECT_EQ(pending_count(), 2u);
     EXPECT_TRUE(list_proposals(*database)->empty());
-    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Aoi");
+    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Genki");
+    EXPECT_EQ(list_audit_events(*database, 10)->front().proposer_name, "Aoi");
 }
 
 TEST_F(PaymentsTest, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
@@ -295,18 +298,20 @@ TEST_F(PaymentsTest, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
 TEST_F(PaymentsTest, pays_a_valid_payroll_once) {
     const User aoi = user("Aoi", Role::admin);
     const User genki = user("Genki", Role::admin);
-    EXPECT_EQ(import_users(as(aoi), "name,email\nJo,jo@x\nKim,kim").error().code, INVALID_CSV);
+    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim"}).error().code, INVALID_CSV);
     EXPECT_TRUE(search_users(*database, "jo@x", true, 10)->empty());
-    EXPECT_EQ(*import_users(as(aoi), "name,email\nJo,jo@x\nKim,kim@x"), 2u);
+    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim@x"})->created, 2u);
 
     const std::string csv = "email,amount\njo@x,1\nkim@x,2";
-    EXPECT_EQ(run_payroll(as(aoi), csv, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
-    EXPECT_EQ(run_payroll(as(aoi, "may"), csv + "\nlee@x,3", "").error().code, INVALID_CSV);
+    EXPECT_EQ(run_payroll(as(aoi), {csv}, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
+    EXPECT_EQ(run_payroll(as(aoi, "may"), {csv + "\nlee@x,3"}, "").error().code, INVALID_CSV);
     EXPECT_EQ(pending_count(), 0u);
-    EXPECT_FALSE(run_payroll(as(aoi, "may"), csv, "")->repeated);
-    EXPECT_TRUE(run_payroll(as(genki, "may"), csv, "")->repeated);
+    EXPECT_FALSE(run_payroll(as(aoi, "may"), {csv}, "")->repeated);
+    EXPECT_TRUE(run_payroll(as(genki, "may"), {csv}, "")->repeated);
     ASSERT_TRUE(set_approval_limit(as(aoi), 299));
-    EXPECT_EQ(run_payroll(as(aoi, "june"), csv, "").error().code, APPROVAL_LIMIT_EXCEEDED);
+    ASSERT_TRUE(run_payroll(as(aoi, "june"), {csv}, ""));
+    EXPECT_EQ(list_proposals(*database)->size(), 1u);
+    ASSERT_TRUE(pay_queued_lines(*database, signer, coin));
     EXPECT_EQ(pending_count(), 2u);
 }
 

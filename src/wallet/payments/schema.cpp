@@ -16,6 +16,11 @@ constexpr std::string_view BASE_SCHEMA_VERSION = "1";
 /// The version of a database that records its migrations. Releases without migrations reject it.
 constexpr std::string_view SCHEMA_VERSION = "2";
 
+/// Returns true if `statement` ends inside the body of a SQLite trigger, which contains ";".
+bool is_inside_trigger(std::string_view statement) {
+    return statement.starts_with("@sqlite CREATE TRIGGER") && !statement.ends_with("END");
+}
+
 /// Splits an SQL script into statements and removes its comments.
 std::vector<std::string> split_statements(std::string_view script) {
     std::vector<std::string> statements;
@@ -25,7 +30,7 @@ std::vector<std::string> split_statements(std::string_view script) {
         quoted = quoted != (script[i] == '\'');
         if (!quoted && script.substr(i, 2) == "--") {
             i = std::min(script.find('\n', i), script.size()) - 1;
-        } else if (!quoted && script[i] == ';') {
+        } else if (!quoted && script[i] == ';' && !is_inside_trigger(current)) {
             statements.push_back(std::exchange(current, {}));
         } else if (!current.empty() || (script[i] != ' ' && script[i] != '\n')) {
             current.push_back(script[i]);
