@@ -1,4 +1,4 @@
-// Handlers with which administrators manage users, the coin supply and bonus allowances.
+// Handlers with which administrators manage the coin supply and bonus allowances.
 #include <wallet/api/routes.hpp>
 
 #include <wallet/payments/admin.hpp>
@@ -6,16 +6,19 @@
 namespace otento::api {
 namespace {
 
+constexpr Field SUPPLY_MESSAGE_FIELD{"message",
+                                     "An explanation that the user sees in their history", false};
 constexpr std::string_view SUPPLY_RESPONSE =
-    "The payment that mints or burns the coins. If the amount is above the approval limit, the "
-    "response is instead a proposal with the state 'proposed', which a second administrator must "
-    "approve. Send an Idempotency-Key header so that a retry has no further effect.";
+    "The payment that mints or burns the coins. If the amount exceeds what remains of your "
+    "approval limit, the response is instead a proposal with the state 'proposed', which a second "
+    "administrator must approve. Send an Idempotency-Key header so that a retry has no further "
+    "effect.";
 
 template <payments::Kind KIND>
 HandlerResult post_supply_change(Request& request) {
     TRY(const auto submission,
         payments::change_supply(request.admin_context(), KIND, request.value("person"),
-                                request.value("amount")));
+                                request.value("amount"), request.value("message")));
     return respond_to_submission(request, submission);
 }
 
@@ -36,20 +39,22 @@ HandlerResult post_allowances(Request& request) {
 }  // namespace
 
 void add_admin_routes(std::vector<Route>& out) {
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/mint",
-                   .access = Access::admin,
-                   .description = "Mint new coins into a user's account",
-                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
-                   .response_description = SUPPLY_RESPONSE,
-                   .handler = post_supply_change<payments::Kind::mint>});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/burn",
-                   .access = Access::admin,
-                   .description = "Burn coins from a user's account permanently",
-                   .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}},
-                   .response_description = SUPPLY_RESPONSE,
-                   .handler = post_supply_change<payments::Kind::burn>});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/mint",
+         .access = Access::admin,
+         .description = "Mint new coins into a user's account",
+         .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}, SUPPLY_MESSAGE_FIELD},
+         .response_description = SUPPLY_RESPONSE,
+         .handler = post_supply_change<payments::Kind::mint>});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/burn",
+         .access = Access::admin,
+         .description = "Burn coins from a user's account permanently",
+         .fields = {{"person", "The user's ID"}, {"amount", AMOUNT_FIELD}, SUPPLY_MESSAGE_FIELD},
+         .response_description = SUPPLY_RESPONSE,
+         .handler = post_supply_change<payments::Kind::burn>});
     out.push_back(
         {.method = "POST",
          .path = "/api/admin/allowances",
@@ -60,7 +65,9 @@ void add_admin_routes(std::vector<Route>& out) {
                      "The IDs of the users whose allowance is set (default: all active users)",
                      false, true},
                     {"amount", "The allowance for each user, as a decimal string"}},
-         .response_description = PAYMENT_RESPONSE,
+         .response_description = "The payment that sets the allowances or, if their sum exceeds "
+                                 "what remains of your approval limit, a proposal with the state "
+                                 "'proposed'. The request needs an Idempotency-Key header.",
          .handler = post_allowances});
     out.push_back({.method = "POST",
                    .path = "/api/admin/period",

@@ -53,6 +53,7 @@ class HttpWalletServer final : public Server {
             {.host = host,
              .port = port,
              .threads = 4,
+             .body_bytes_max = size_t{12} << 20,  // 8 MiB in base64.
              .connections_max = connections,
              .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
             [this](net::HttpRequest http, net::HttpRespond respond) { handle(http, respond); });

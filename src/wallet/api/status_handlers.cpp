@@ -1,6 +1,7 @@
 // The handlers that report the wallet's health to users and monitoring.
 #include <common/cli/version.hpp>
 #include <wallet/api/routes.hpp>
+#include <wallet/payments/payroll_queue.hpp>
 
 #include <fmt/format.h>
 
@@ -16,6 +17,7 @@ HandlerResult get_status(Request& request) {
             }
             return node.head();
         });
+    TRY(const uint64_t queued, payments::count_queued_lines(request.database));
     TRY(const payments::Backlog backlog, payments::read_backlog(request.database));
     std::string reason;
     if (backlog.count != 0) {
@@ -30,7 +32,7 @@ HandlerResult get_status(Request& request) {
     out.key("indexedBlock").number(index.indexed);
     out.key("behind").boolean(index.behind);
     out.key("blocksBehind").number(index.blocks_behind());
-    out.key("waiting").number(backlog.count);
+    out.key("waiting").number(backlog.count + queued);
     out.key("waitingMs").number(backlog.oldest_age_ms);
     out.key("waitingReason").string(reason);
     out.key("version").string(cli::version());

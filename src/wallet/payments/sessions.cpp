@@ -95,7 +95,7 @@ Outcome<std::string> create_token(sql::Database& database, const User& user,
                              fmt::format("a user can have at most {} tokens; revoke one first",
                                          TOKENS_PER_USER_MAX)));
         }
-        std::string token = new_id() + new_id();
+        std::string token = "otento_" + new_id() + new_id();
         const uint64_t now = now_ms();
         const auto inserted =
             database.run(INSERT_TOKEN, {hash_of_token(token), user.id, name, scope_list,
