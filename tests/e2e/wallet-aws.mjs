@@ -155,6 +155,22 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         check(colleagues === 'Emi aoi daichi', `the import adds only new users: ${colleagues}`);
     });
 
+    step('a payroll is previewed and paid, and a new administrator needs approval', async () => {
+        const { uploadPayroll: preview } = await office.ask(
+            'mutation($table: String!) { uploadPayroll(name: "May", table: $table) { state upload due lines { name } } }',
+            { table: 'email,amount\nemi@example.com,5' });
+        check(preview.state === 'ready' && preview.due === '5.00' && preview.lines[0].name === 'Emi', JSON.stringify(preview));
+        await office.ask('mutation($upload: String!) { confirmPayroll(name: "May", upload: $upload) { state } }',
+            { upload: preview.upload });
+        await until('the batch is paid', async () => (await office.ask('{ payrolls { state } }')).payrolls[0].state === 'done');
+        await office.ask('mutation { setLimit(amount: "100") { state } }');
+        const error = await office.ask('mutation($to: String!) { changeUser(person: $to, role: "admin") { role } }', { to })
+            .then(() => null, (e) => e);
+        check(/second administrator/.test(error?.message), `the change is only proposed: ${error?.message}`);
+        const { userChanges } = await office.ask('{ userChanges { kind user { id } } }');
+        check(userChanges.length === 1 && userChanges[0].user.id === to, JSON.stringify(userChanges));
+    });
+
     step('tokens for another application are rejected and audited', async () => {
         const { UserPoolClient: other } = await cloud.aws('cognito-idp', 'create-user-pool-client', '--user-pool-id',
             names.People, '--client-name', 'other', '--explicit-auth-flows', 'ALLOW_ADMIN_USER_PASSWORD_AUTH');
@@ -181,12 +197,12 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
             && asked.params.headers.Authorization === 'Bearer x', JSON.stringify(asked));
     });
 
-    step('GraphQL covers every API call except those for browsers and chat', async () => {
+    step('GraphQL covers every API call except those for browsers, chat, exports and metrics', async () => {
         const { paths } = await (await fetch(`http://127.0.0.1:${ports[0]}/openapi.json`)).json();
         const calls = Object.entries(paths)
             .flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
         const missing = calls.filter((one) => !code.includes(`'${one}'`));
-        check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)),
+        check(missing.every((one) => /login|logout|live|(history|events|batch)\.csv|metrics|tokens|POST \/api\/chat$/.test(one)),
             `GraphQL has every call: ${missing}`);
     });
 });

@@ -11,14 +11,24 @@ const ROUTES = {
     history: 'GET /api/history',
     payment: 'GET /api/payment',
     chatCode: 'GET /api/chat/code',
+    chatLinks: 'GET /api/chat/links',
     audit: 'GET /api/audit',
     auditEvents: 'GET /api/audit/events',
     rejections: 'GET /api/audit/rejections',
     allUsers: 'GET /api/admin/users',
     proposals: 'GET /api/admin/proposals',
+    limitUsage: 'GET /api/admin/usage',
+    duplicates: 'GET /api/admin/duplicates',
+    userChanges: 'GET /api/admin/user-changes',
+    payrolls: 'GET /api/admin/payrolls',
+    payroll: 'GET /api/admin/payrolls/batch',
     pay: 'POST /api/payments',
     giveBonus: 'POST /api/bonuses',
+    unlinkChat: 'POST /api/chat/unlink',
     changeUser: 'POST /api/admin/user',
+    mergeUsers: 'POST /api/admin/merge',
+    approveUserChange: 'POST /api/admin/user-changes/approve',
+    withdrawUserChange: 'POST /api/admin/user-changes/withdraw',
     mint: 'POST /api/admin/mint',
     burn: 'POST /api/admin/burn',
     grantAllowances: 'POST /api/admin/allowances',
@@ -30,6 +40,8 @@ const ROUTES = {
     withdraw: 'POST /api/admin/withdraw',
     importPeople: 'POST /api/admin/import',
     payWages: 'POST /api/admin/payroll',
+    uploadPayroll: 'POST /api/admin/payrolls/upload',
+    confirmPayroll: 'POST /api/admin/payrolls/confirm',
     // Deprecated aliases.
     people: 'GET /api/people',
     deeds: 'GET /api/audit/deeds',
@@ -57,5 +69,9 @@ export function response(ctx) {
     if (ctx.error) util.error(ctx.error.message, ctx.error.type);
     const body = JSON.parse(ctx.result.body);
     if (ctx.result.statusCode >= 400) util.error(body.error, 'Refused', null, { code: body.code });
+    // These fields return a user, so they cannot return a proposal.
+    if (body.state === 'proposed' && ['changeUser', 'changePerson'].includes(ctx.info.fieldName)) {
+        util.error('a second administrator must approve this change', 'Proposed', null, { id: body.id });
+    }
     return body;
 }
