@@ -58,7 +58,7 @@ await suite("the wallet's API", async () => {
         const [entry] = await daichi.get('/api/history');
         check(entry.message === '=1+1 と\n<b>ランチ</b>' && entry.from === 'Chidori' && !entry.outgoing,
             JSON.stringify(entry));
-        check((await daichi.get('/api/history.csv')).includes(`,"'=1+1 と\n<b>ランチ</b>"\r\n`),
+        check((await daichi.get('/api/history.csv')).includes(`,"'=1+1 と\n<b>ランチ</b>",transfer,`),
             'the CSV export escapes a formula');
     });
 

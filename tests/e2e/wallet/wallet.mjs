@@ -106,6 +106,9 @@ export class Postgres {
 
 export class Wallet {
     start;  // The response of /api/start.
+    url;
+    dir;
+    database;  // The PostgreSQL server, if the wallet uses one.
 
     /**
      * Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. With
