@@ -135,6 +135,27 @@ await suite("the wallet's recovery", async () => {
         });
     });
 
+    step('a request that may repeat a lost payment gets no final answer until the index is current', async () => {
+        const [izumi, juri] = [await wallet.person('Izumi'), await wallet.person('Juri')];
+        const before = await wallet.backUpDatabase();
+        await pay(izumi, juri, '900', 'rent');
+        await thank(izumi, juri, '5', 'help');
+        const requests = [() => izumi.pay(juri, '900', 'rent'),
+            () => izumi.post('/api/bonuses', { to: juri.id, amount: '5', message: 'Thanks' }, 'help')];
+        // Without blocks, the wallet does not even know that it is behind.
+        for (const blocked of ['eth_getBlockByNumber', 'eth_getLogs']) {
+            await throughProxy(({ method }) => (method === blocked ? 'not available' : ''), () => wallet.restoreDatabase(before), async () => {
+                for (const request of requests) {
+                    const result = await request().catch((error) => error);
+                    check(result.status === 503, `without ${blocked}, the client must retry: ${result.message ?? result.state}`);
+                }
+            });
+        }
+        await pay(izumi, juri, '900', 'rent');
+        await thank(izumi, juri, '5', 'help');
+        await expectBalances([izumi, 100], [juri, 1905]);
+    });
+
     step('a payment that the node rejects shows the reason and delays nobody else', async () => {
         const { address } = (await emi.get('/api/me')).person;
         const intercept = ({ method, params }) => (method.startsWith('eth_sendRaw')

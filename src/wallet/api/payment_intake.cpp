@@ -113,18 +113,17 @@ std::vector<payments::PaymentOrder> PaymentIntake::orders_for(
             }
             return node.call(context_.coin.contract, calls);
         });
+    // A server that has not read the ledger yet does not know how far behind it is.
+    const bool catching_up =
+        index.recovering && (index.blocks_behind() != 0 || (queued_ && index.head == 0));
     std::vector<payments::PaymentOrder> out;
     for (const IncomingPayment& one : batch) {
-        payments::PaymentOrder order{.caller = &one.caller, .request = &one.request};
+        payments::PaymentOrder order{
+            .caller = &one.caller, .request = &one.request, .catching_up = catching_up};
         if (one.request.kind == payments::Kind::transfer && balances) {
             order.balance = (*balances)[payers[one.caller.address]];
         } else if (one.request.kind == payments::Kind::transfer) {
             order.unavailable.emplace(payments::CHAIN_UNAVAILABLE, balances.error());
-        } else if (index.recovering && index.blocks_behind() != 0) {
-            // The contract does not reject a repeated bonus. Only a current index reveals one.
-            order.unavailable.emplace(
-                payments::CHAIN_UNAVAILABLE,
-                "the wallet is catching up with the ledger; retry with the same Idempotency-Key");
         }
         out.push_back(std::move(order));
     }

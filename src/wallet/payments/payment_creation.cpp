@@ -319,9 +319,17 @@ class PaymentBatch {
                                                      "limit; retry when some have finished",
                                                      sum.count)));
         }
-        if (draft.request().kind == Kind::transfer) {
-            const uint256& balance = draft.order->balance;
-            const uint256 available = balance - std::min(sum.transferred, balance);
+        const bool is_transfer = draft.request().kind == Kind::transfer;
+        const uint256& balance = draft.order->balance;
+        const uint256 available = balance - std::min(sum.transferred, balance);
+        // Only a current index shows whether the request repeats a payment that a database restore
+        // lost. The contract would give a bonus again, and a transfer may have spent its own funds.
+        if (draft.order->catching_up && (!is_transfer || draft.request().amount > available)) {
+            return Err(Error(
+                CHAIN_UNAVAILABLE,
+                "the wallet is catching up with the ledger; retry with the same Idempotency-Key"));
+        }
+        if (is_transfer) {
             if (draft.request().amount > available) {
                 return Err(Error(
                     INSUFFICIENT_FUNDS,

@@ -85,6 +85,8 @@ struct PaymentOrder {
     uint256 balance{};  ///< The caller's current balance on the chain. Only transfers use it.
     /// If set, a user's request fails with this error unless it repeats an earlier request.
     std::optional<Error> unavailable{};
+    /// True if the ledger may have payments that the database does not know yet.
+    bool catching_up = false;
 };
 /// The payment that an order created or repeated.
 struct CreatedPayment {
