@@ -79,8 +79,10 @@ await suite('payroll batches', async () => {
     });
 
     if (!options.postgres) {
+        let ledger;
         step('a restored database pays no one twice, even with a corrected amount', async () => {
             const [folder, backup] = [join(wallet.dir, 'wallet'), join(wallet.dir, 'backup')];
+            ledger = await wallet.backUpLedger();
             await stopWallet();
             cpSync(folder, backup, { recursive: true, filter: (path) => !path.includes('sock') });
             await wallet.serve();
@@ -95,6 +97,16 @@ await suite('payroll batches', async () => {
             assert.deepEqual(batch.lines.map(({ state, paid, conflict }) => `${state} ${paid} ${conflict}`),
                 ['done 5.00 false', 'done 20.00 true', 'done 10.00 false']);
             await supplyIs(expected += 35);
+        });
+
+        step('a batch is no longer complete when a ledger restore removes payments that the database lacks', async () => {
+            await wallet.restoreLedger(ledger);
+            await supplyIs(expected -= 30);
+            const batch = await finished('July');
+            assert.deepEqual([batch.state, batch.duePeople, batch.paid], ['ready', 2, '5.00']);
+            await confirm(aoi, batch);
+            assert.equal((await finished('July')).state, 'done');
+            await supplyIs(expected += 31);
         });
     }
 

@@ -28,8 +28,8 @@ constexpr std::string_view UPSERT_BATCH = R"(
 
 // Distinct times keep the runs of a batch in their order.
 constexpr std::string_view INSERT_RUN = R"(
-    INSERT INTO payroll_runs(event, batch, upload, message, person, approved, at_ms)
-    VALUES ($1, $2, $3, $4, $5, $6, (SELECT at_ms FROM deeds WHERE id = $1)))";
+    INSERT INTO payroll_runs(event, batch, upload, message, person, approved, recovered, at_ms)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, (SELECT at_ms FROM deeds WHERE id = $1)))";
 
 std::string short_hash(const std::string& text) {
     const Hash hash = crypto::keccak256(bytes_of(text));
@@ -101,6 +101,7 @@ struct DueLines {
     Action action{};
     std::vector<AdminOperation> operations{};
     bool is_approved = false;
+    bool has_recovered = false;  ///< True if a line is left out because only the ledger has it.
     std::string hash{};  ///< Identifies exactly these lines, and is the ID of their proposal.
 };
 
@@ -111,7 +112,8 @@ DueLines due_lines(const PayrollBatch& batch, std::span<const PayrollResult> res
                             .amount = totals.due,
                             .recipients = totals.due_people,
                             .note = batch.name},
-                 .is_approved = totals.is_approved};
+                 .is_approved = totals.is_approved,
+                 .has_recovered = std::ranges::any_of(results, &PayrollResult::is_recovered)};
     std::string content = batch.upload;
     for (const PayrollResult& one : results) {
         if (one.is_due()) {
@@ -132,9 +134,9 @@ Outcome<void> queue_lines(const AdminContext& context, const PayrollBatch& batch
     record.action = due.action;
     record.operations = due.operations;
     TRY(const std::string event, record_action(context, record));
-    TRY_VOID(context.database.run(INSERT_RUN,
-                                  {event, batch.id, batch.upload, batch.message, context.admin.id,
-                                   int64_t{record.step == Step::approved}}));
+    TRY_VOID(context.database.run(
+        INSERT_RUN, {event, batch.id, batch.upload, batch.message, context.admin.id,
+                     int64_t{record.step == Step::approved}, int64_t{due.has_recovered}}));
     return {};
 }
 

@@ -63,8 +63,8 @@ Outcome<std::vector<PayrollBatch>> with_progress(sql::Database& database,
     for (const sql::Row& row : rows) {
         out.push_back(batch_of(row));
         TRY(runs.emplace_back(),
-            database.run("SELECT event, upload, at_ms FROM payroll_runs WHERE batch = $1 "
-                         "ORDER BY at_ms",
+            database.run("SELECT event, upload, at_ms, recovered FROM payroll_runs "
+                         "WHERE batch = $1 ORDER BY at_ms",
                          {out.back().id}));
         if (!runs.back().empty()) {
             since_ms = std::min(since_ms, static_cast<uint64_t>(runs.back().front().number(2)));
@@ -87,15 +87,16 @@ Outcome<std::vector<PayrollBatch>> with_progress(sql::Database& database,
         } else if (runs[i].empty()) {
             batch.state = ready;
         } else {
-            // Only the lines show what a later run or upload has left to pay.
-            const auto has_failed = [&](const sql::Row& run) {
-                return unconfirmed[run.text(0)].failed > 0;
+            // Only the lines show what a later run or upload has left to pay, and whether a ledger
+            // restore has removed a payment that the database lacks.
+            const auto may_be_incomplete = [&](const sql::Row& run) {
+                return unconfirmed[run.text(0)].failed > 0 || run.number(3) != 0;
             };
             batch.state = done;
-            if (!batch.is_confirmed || std::ranges::any_of(runs[i], has_failed)) {
+            if (!batch.is_confirmed || std::ranges::any_of(runs[i], may_be_incomplete)) {
                 TRY(const auto results, read_payroll_results(database, batch));
-                if (sum_payroll(results).due_people > 0) {
-                    batch.state = batch.is_confirmed ? failed : ready;
+                if (const PayrollTotals totals = sum_payroll(results); totals.due_people > 0) {
+                    batch.state = batch.is_confirmed && totals.failed > 0 ? failed : ready;
                 }
             }
         }

@@ -53,6 +53,8 @@ struct PayrollResult : PayrollLine {
     uint64_t attempts = 0;  ///< The number of earlier attempts to pay the person.
     /// True if two administrators approved this amount for the person, and the payment failed.
     bool is_approved = false;
+    /// True if only the ledger has the payment, because a database restore has lost it.
+    bool is_recovered = false;
     std::optional<uint256> previous{};  ///< The person's amount in the previous upload.
     /// "added", "changed" or "removed" compared with the previous upload, or else empty.
     std::string_view change{};

@@ -62,6 +62,7 @@ Outcome<void> add_lost_payments(sql::Database& database, const std::string& batc
             result.state = PayrollResult::State::done;
             result.paid =
                 result.paid + coin::word_at(arguments, MINT_AMOUNT_WORD).value_or(uint256{});
+            result.is_recovered = true;
             result.failure.clear();
             result.transaction = to_hex0x(crypto::keccak256(lost->raw));
         }

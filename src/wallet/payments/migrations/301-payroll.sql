@@ -32,6 +32,7 @@ CREATE TABLE payroll_runs(
     message TEXT NOT NULL,
     person TEXT NOT NULL,      -- The administrator who confirmed or approved it.
     approved BIGINT NOT NULL,  -- 1 if two administrators agreed on its lines.
+    recovered BIGINT NOT NULL, -- 1 if it left out lines whose payments only the ledger has.
     at_ms BIGINT NOT NULL
 );
 CREATE INDEX payroll_runs_batch ON payroll_runs(batch);
