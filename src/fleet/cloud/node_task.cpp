@@ -89,6 +89,7 @@ std::vector<std::string> node_command_line(const TaskSettings& settings,
     add("--http.addr", "0.0.0.0");
     add("--http.port", std::to_string(fleet.http_port));
     add("--http.vhosts", "*");  // Clients may reach the load balancer under any host name.
+    out.emplace_back("--rpc.consistent");  // The load balancer sends each request to any node.
     add("--authrpc.addr", "0.0.0.0");
     add("--authrpc.port", std::to_string(fleet.operator_port));
     add("--authrpc.jwtsecret", settings.folder + "/operators");

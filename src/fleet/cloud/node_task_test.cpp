@@ -65,6 +65,7 @@ TEST(NodeTask, always_uses_the_same_node_command_line) {
     EXPECT_TRUE(has("--bootstrap-expect", "3"));
     EXPECT_TRUE(has("--join", "file:/var/lib/otento/nodes.txt"));
     EXPECT_TRUE(has("--advertise", "10.0.0.1"));
+    EXPECT_EQ(std::ranges::count(line, "--rpc.consistent"), 1);
     EXPECT_EQ(line.back(), "64");
     EXPECT_EQ(std::ranges::count(line, "--archive"), 0);
 }
