@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { Wallet, WebSocketProvider } from 'ethers';
 import { EVERY_LOG, deployEmitter } from './emitter.mjs';
-import { call, parseOptions, until } from './lib.mjs';
+import { call, parseOptions, run, until } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
 const options = parseOptions({ nodes: 3, count: 60, raftblocktime: 1, flags: '--rpc.consistent --http.api eth,net,raft,otento,txpool' });
@@ -138,6 +138,12 @@ await clusterSuite('session guarantees on every node', options, async (cluster) 
         const { rpc } = serving[0];
         await until('the node has no leader', async () => !(await call(rpc, 'otento_status')).ready);
         await assert.rejects(call(rpc, 'eth_blockNumber', [], TIMEOUT_MS), (error) => error.data.code === 'FRESHNESS_NOT_REACHED');
-        assert.ok(Number(await call(`${rpc}/?fresh=false`, 'eth_blockNumber')) > 0);
+        const head = Number(await call(`${rpc}/?fresh=false`, 'eth_blockNumber'));
+        assert.ok(head > 0);
+        const socket = new WebSocketProvider(`${rpc.replace('http', 'ws')}/?fresh=false`);
+        assert.equal(Number(await socket.send('eth_blockNumber', [])), head);
+        await socket.destroy();
+        const attached = await run(options.otento, ['attach', '--exec', 'eth.blockNumber', serving[0].datadir]);
+        assert.equal(Number(attached.stdout), head, attached.stderr);
     });
 });

@@ -42,7 +42,7 @@ class FilterTable {
     static constexpr size_t COUNT_MAX = 10'000;
     /// The limit on the size of all filters' definitions together.
     static constexpr size_t BYTES_MAX = size_t{16} << 20;
-    static constexpr uint64_t IDLE_NS = 300 * NS_PER_SECOND;
+    static constexpr uint64_t IDLE_NS = 300'000'000'000;
 
     explicit FilterTable(const Clock& clock) : clock_(clock) {}
 

@@ -602,7 +602,12 @@ void Host::describe(const Node& node, Writer& out) const {
     const auto newest =
         std::ranges::max_element(observed_.heads, {}, [](const auto& one) { return one.second; });
     number("raftId", member == nullptr ? std::nullopt : std::optional(member->raft_id));
-    number("block", has_head ? std::optional(head->second) : std::nullopt);
+    // Without a leader the members are unknown, but a node that responds still reports its block.
+    const auto own = cluster_.responses().find("http://" + address);
+    const bool responds = own != cluster_.responses().end() && own->second.has_value();
+    number("block", has_head   ? std::optional(head->second)
+                    : responds ? std::optional(own->second->head)
+                               : std::nullopt);
     number("lag", has_head ? std::optional(newest->second - head->second) : std::nullopt);
     out.key("rpc").string("http://" + address);
     out.key("ws").string(

@@ -5,6 +5,7 @@
 #include <server/backend/http_modules.hpp>
 #include <server/backend/open_files.hpp>
 #include <server/datadir/datadir.hpp>
+#include <server/rpc/freshness.hpp>
 #include <server/rpc/revert_reasons.hpp>
 #include <server/rpc/url.hpp>
 
@@ -38,13 +39,16 @@ std::vector<std::string> origins_or_own(const std::vector<std::string>& listed) 
     return out;
 }
 
-net::MessageHandler message_handler(rpc::Dispatcher& dispatcher) {
-    return [&dispatcher](const std::shared_ptr<net::MessagePeer>& peer, std::string message,
-                         net::MessageRespond respond) {
+/// @param own_state  True for the local socket. No balancer stands before it, and an operator needs
+///                   it most while the cluster has no leader.
+net::MessageHandler message_handler(rpc::Dispatcher& dispatcher, bool own_state = false) {
+    return [&dispatcher, own_state](const std::shared_ptr<net::MessagePeer>& peer,
+                                    std::string message, net::MessageRespond respond) {
         rpc::Caller caller(peer);
         // The handshake has rejected an invalid unit.
         caller.time_unit =
             rpc::time_unit_of(caller.credentials.target).value_or(rpc::TimeUnit::node_default);
+        caller.accepts_stale = own_state || rpc::accepts_stale(caller.credentials.target);
         dispatcher.handle(std::move(message), std::move(respond), std::move(caller));
     };
 }
@@ -249,7 +253,7 @@ Result<void, std::string> RpcListeners::open_ipc() {
     ipc_dispatcher_ =
         std::make_unique<rpc::Dispatcher>(parts_.backend, parts_.clock, parts_.interests,
                                           std::move(served), served_methods(options_));
-    auto started = net::IpcServer::start(ipc_options, message_handler(*ipc_dispatcher_));
+    auto started = net::IpcServer::start(ipc_options, message_handler(*ipc_dispatcher_, true));
     if (!started && started.error() == net::IpcError::path_too_long) {
         // Long data directory paths are common, and must not prevent the node from starting.
         logger::warn("start", "  ipc: disabled ({}: {}); choose a shorter path with --ipcpath",

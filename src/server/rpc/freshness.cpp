@@ -26,14 +26,8 @@ Result<void, std::string> take(Freshness& out, std::string_view name, std::strin
     return {};
 }
 
-}  // namespace
-
-Result<Freshness, std::string> freshness_of(const net::HttpRequest& request) {
-    Freshness out;
-    for (const auto& [name, value] : request.own_headers) {
-        TRY_VOID(take(out, name, value));
-    }
-    std::string_view query = request.target;
+/// Reads the options in the query of the request target `query`.
+Result<void, std::string> take_query(Freshness& out, std::string_view query) {
     query.remove_prefix(std::min(query.find('?'), query.size() - 1) + 1);
     while (!query.empty()) {
         const std::string_view pair = query.substr(0, query.find('&'));
@@ -42,7 +36,23 @@ Result<Freshness, std::string> freshness_of(const net::HttpRequest& request) {
                       equals < pair.size() ? pair.substr(equals + 1) : std::string_view()));
         query.remove_prefix(std::min(pair.size() + 1, query.size()));
     }
+    return {};
+}
+
+}  // namespace
+
+Result<Freshness, std::string> freshness_of(const net::HttpRequest& request) {
+    Freshness out;
+    for (const auto& [name, value] : request.own_headers) {
+        TRY_VOID(take(out, name, value));
+    }
+    TRY_VOID(take_query(out, request.target));
     return out;
+}
+
+bool accepts_stale(std::string_view target) {
+    Freshness out;
+    return take_query(out, target) && out.accepts_stale;
 }
 
 void await_freshness(Backend& backend, const Freshness& wanted,

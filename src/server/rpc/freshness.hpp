@@ -24,6 +24,8 @@ struct Freshness {
 /// Reads the freshness requirement from the headers `Otento-Min-Block: N` and `Otento-Fresh: true`,
 /// or from the query `?minBlock=N&fresh=true`. Returns an error message for an invalid value.
 [[nodiscard]] Result<Freshness, std::string> freshness_of(const net::HttpRequest& request);
+/// Returns true if the query of a WebSocket's request target has `fresh=false`.
+[[nodiscard]] bool accepts_stale(std::string_view target);
 
 /// Waits until this node's chain is as up to date as `wanted` demands, then calls `done` once with
 /// an empty string. `done` gets an error message on a timeout or if `min_block` does not exist yet.

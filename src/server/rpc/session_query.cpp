@@ -171,7 +171,7 @@ Error session_unavailable(const Backend& backend) {
     return coded_error(
         error_codes::FRESHNESS_NOT_REACHED,
         fmt::format("this node could not confirm that its chain is up to date ({}): send the "
-                    "request to another node, or add ?fresh=false to the URL to read this node's "
+                    "request to another node, or add ?fresh=false to this node's URL to read its "
                     "own state",
                     readiness.ready ? "the cluster did not respond in time" : readiness.reason),
         jsonrpc::TIMED_OUT);

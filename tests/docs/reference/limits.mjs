@@ -40,8 +40,8 @@ const SECTIONS = {
         ['Calls of `eth_simulateV1`', RPC, 'simulated_calls_max'],
         ['Storage slots of `eth_getProof`', RPC, 'proof_slots_max'],
         ['Blocks of `eth_feeHistory`', RPC, 'fee_history_blocks_max'],
-        ['Filters on one node', 'server/rpc/filters.hpp', 'COUNT_MAX'],
-        ['Time after which an unused filter expires', 'server/rpc/filters.hpp', 'IDLE_NS', 'ns'],
+        ['Filters on one node, or in the cluster with `--rpc.consistent`', 'cluster/consistency/filter_table.hpp', 'COUNT_MAX'],
+        ['Time after which an unused filter expires', 'cluster/consistency/filter_table.hpp', 'IDLE_NS', 'ns'],
         ['Subscriptions on one connection', 'server/rpc/subscriptions.hpp', 'PER_CONNECTION_MAX'],
     ],
     'Transactions': [
