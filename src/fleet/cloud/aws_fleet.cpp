@@ -2,7 +2,6 @@
 
 #include <common/base/overloaded.hpp>
 #include <common/jsonrpc/writer.hpp>
-#include <common/jwt/sign.hpp>
 #include <fleet/cloud/error_codes.hpp>
 
 #include <fmt/format.h>
@@ -46,14 +45,31 @@ Result<FleetSettings, std::string> read_settings(const aws::Environment& environ
     return out;
 }
 
-std::string to_json(const Outcome& outcome) {
-    jsonrpc::Writer out;
-    out.begin_object();
+namespace {
+
+void write_outcome(jsonrpc::Writer& out, const Outcome& outcome) {
     out.key("done").boolean(outcome.done);
     out.key("waitSeconds").number(uint64_t{outcome.wait_s});
     out.key("told").string(outcome.message);
     if (!outcome.code.empty()) {
         out.key("code").string(outcome.code);
+    }
+}
+
+}  // namespace
+
+std::string to_json(const Outcome& outcome) {
+    jsonrpc::Writer out;
+    write_outcome(out.begin_object(), outcome);
+    return out.end_object().take();
+}
+
+std::string to_log_line(const Outcome& outcome) {
+    jsonrpc::Writer out;
+    write_outcome(out.begin_object(), outcome);
+    if (outcome.tolerance) {
+        out.key("failureTolerance").raw(std::to_string(outcome.tolerance->nodes));
+        out.key("zoneTolerance").raw(std::to_string(outcome.tolerance->zones));
     }
     return out.end_object().take();
 }
@@ -68,6 +84,9 @@ AwsFleet::AwsFleet(const FleetSettings& settings, const aws::Environment& enviro
                  clock),
       balancers_(aws::BALANCERS, options_for(environment, aws::BALANCERS, pause), credentials, http,
                  clock),
+      secrets_(SECRETS_MANAGER, options_for(environment, SECRETS_MANAGER, pause), credentials, http,
+               clock),
+      tokens_(settings.tasks.fleet, secrets_),
       registry_({.fleet = settings.tasks.fleet, .pause = pause}, cloud_map_),
       targets_(settings.target_group, balancers_) {}
 
@@ -80,28 +99,47 @@ Outcome AwsFleet::step() {
     }
     observed.registry = value_or_record(registry_.list(), last_error);
     observed.balancer = value_or_record(targets_.list(), last_error);
+    const auto tokens = value_or_record(tokens_.list(), last_error);
+    if (!tokens) {
+        // Without a token no node responds, which would look like a cluster without a leader.
+        return {.wait_s = LATER_S, .message = last_error, .code = FLEET_AWS_READ_FAILED.name};
+    }
+    observed.members = read_members(*observed.tasks, *tokens);
+    Outcome out = advance(observed, last_error);
+    out.tolerance = tolerance_of(observed);
+    return out;
+}
+
+std::optional<std::vector<reconcile::Member>> AwsFleet::read_members(
+    const std::vector<reconcile::Task>& tasks, const std::vector<std::string>& tokens) {
     std::vector<std::string> urls;
-    for (const reconcile::Task& task : *observed.tasks) {
+    for (const reconcile::Task& task : tasks) {
         if (!task.ended) {
             urls.push_back(fmt::format("http://{}:{}", task.p2p_address.host,
                                        settings_.tasks.fleet.operator_port));
         }
     }
     cluster_.set_nodes(std::move(urls));
-    cluster_.set_bearer(jwt::make_token(operator_secret(settings_.tasks.fleet),
-                                        static_cast<int64_t>(clock_.unix_ns() / NS_PER_SECOND)));
-    if (auto view = cluster_.poll()) {
-        observed.members = std::move(view->members);
+    std::vector<std::string> bearers;
+    bearers.reserve(tokens.size());
+    for (const std::string& token : tokens) {
+        bearers.push_back(operator_bearer(token, clock_));
     }
+    cluster_.set_bearers(std::move(bearers));
+    auto view = cluster_.poll();
+    return view ? std::optional(std::move(view->members)) : std::nullopt;
+}
+
+Outcome AwsFleet::advance(const reconcile::Observation& observed, const std::string& read_error) {
     const reconcile::Step next = reconcile::next_step(observed);
     if (const auto* wait = std::get_if<reconcile::Wait>(&next.action)) {
         return {.wait_s = wait->seconds, .message = next.why};
     }
     if (std::holds_alternative<reconcile::Done>(next.action)) {
         // A service that could not be read may still need changes.
-        return last_error.empty() ? Outcome{.done = true, .message = next.why}
+        return read_error.empty() ? Outcome{.done = true, .message = next.why}
                                   : Outcome{.wait_s = LATER_S,
-                                            .message = last_error,
+                                            .message = read_error,
                                             .code = FLEET_AWS_READ_FAILED.name};
     }
     const auto done = act(next.action);

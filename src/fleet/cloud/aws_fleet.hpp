@@ -3,8 +3,10 @@
 #pragma once
 
 #include <fleet/cloud/ecs_tasks.hpp>
+#include <fleet/cloud/join_tokens.hpp>
 #include <fleet/cloud/registry.hpp>
 #include <fleet/cloud/target_group.hpp>
+#include <fleet/cloud/tolerance.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/reconcile/reconcile.hpp>
 
@@ -29,8 +31,12 @@ struct Outcome {
     /// JSON field is "told".
     std::string message{};
     std::string_view code{};  ///< Name of an error in error_codes.hpp. Empty if nothing failed.
+    /// The failures that the cluster can survive. Absent if the function could not observe it.
+    std::optional<Tolerance> tolerance{};
 };
 [[nodiscard]] std::string to_json(const Outcome& outcome);
+/// Returns the JSON line that the function logs. The template derives metrics from its fields.
+[[nodiscard]] std::string to_log_line(const Outcome& outcome);
 
 class AwsFleet {
   public:
@@ -45,6 +51,12 @@ class AwsFleet {
     [[nodiscard]] Outcome step();
 
   private:
+    /// Returns the cluster's members, or nothing if no node of `tasks` knows a leader.
+    [[nodiscard]] std::optional<std::vector<reconcile::Member>> read_members(
+        const std::vector<reconcile::Task>& tasks, const std::vector<std::string>& tokens);
+    /// Takes the next step. `read_error` describes a service that could not be read, if any.
+    [[nodiscard]] Outcome advance(const reconcile::Observation& observed,
+                                  const std::string& read_error);
     [[nodiscard]] Result<void, std::string> act(const reconcile::Action& action);
 
     const FleetSettings settings_;
@@ -52,6 +64,8 @@ class AwsFleet {
     aws::Service ecs_;
     aws::Service cloud_map_;
     aws::Service balancers_;
+    aws::Service secrets_;
+    JoinTokens tokens_;
     Registry registry_;
     TargetGroup targets_;
     cluster_client::ClusterClient cluster_;

@@ -92,10 +92,43 @@ Result<std::vector<reconcile::Task>, aws::Failure> list_tasks(aws::Service& ecs,
                            .address = fmt::format("{}:{}", host, options.fleet.http_port),
                            .started_ms = timestamp_ms(task, "createdAt"),
                            .leaving = text_of(task, "desiredStatus") == "STOPPED",
-                           .ended = text_of(task, "lastStatus") == "STOPPED"});
+                           .ended = text_of(task, "lastStatus") == "STOPPED",
+                           .zone = std::string(text_of(task, "availabilityZone"))});
         }
     }
     return out;
+}
+
+Result<uint32_t, aws::Failure> desired_count(aws::Service& ecs, const TasksOptions& options) {
+    jsonrpc::Writer body;
+    body.begin_object().key("cluster").string(options.cluster);
+    body.key("services").begin_array().string(options.service).end_array().end_object();
+    TRY(const auto response, ecs.call("DescribeServices", body.view()));
+    const std::vector<Value> services = elements_of(response.root(), "services");
+    if (services.empty()) {
+        return Err(aws::Failure{.text = fmt::format("the ECS cluster {} has no service {}",
+                                                    options.cluster, options.service)});
+    }
+    return jsonrpc::number_of<uint32_t>(services.front(), "desiredCount");
+}
+
+Result<void, aws::Failure> protect_task(aws::Service& ecs, const TasksOptions& options,
+                                        const std::string& task, uint32_t minutes) {
+    jsonrpc::Writer body;
+    body.begin_object().key("cluster").string(options.cluster);
+    body.key("tasks").begin_array().string(task).end_array();
+    body.key("protectionEnabled").boolean(minutes != 0);
+    if (minutes != 0) {
+        body.key("expiresInMinutes").number(uint64_t{minutes});
+    }
+    TRY(const auto response, ecs.call("UpdateTaskProtection", body.end_object().view()));
+    // ECS reports a task that it cannot protect with HTTP status 200.
+    const std::vector<Value> failures = elements_of(response.root(), "failures");
+    if (!failures.empty()) {
+        return Err(aws::Failure{.text = fmt::format("ECS did not change the task's protection: {}",
+                                                    text_of(failures.front(), "reason"))});
+    }
+    return {};
 }
 
 }  // namespace otento::cloud

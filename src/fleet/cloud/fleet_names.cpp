@@ -7,15 +7,20 @@ namespace otento::cloud {
 void read_fleet_names(Variables& from, FleetNames& to) {
     from.read("OTENTO_ENVIRONMENT", to.environment);
     from.read("OTENTO_REGISTRY", to.registry);
-    from.read("OTENTO_JOIN_TOKEN", to.token);
+    from.read_if_set("OTENTO_TOKEN_SECRET", to.token_secret);
+    if (to.token_secret.empty()) {
+        from.read("OTENTO_JOIN_TOKEN", to.token);
+    } else {
+        from.read_if_set("OTENTO_JOIN_TOKEN", to.token);
+    }
     from.read_port("OTENTO_P2P_PORT", to.p2p_port);
     from.read_port("OTENTO_RAFT_PORT", to.raft_port);
     from.read_port("OTENTO_HTTP_PORT", to.http_port);
     from.read_port("OTENTO_OPERATOR_PORT", to.operator_port);
 }
 
-Bytes operator_secret(const FleetNames& fleet) {
-    return jwt::hmac_sha256(bytes_of(fleet.token), bytes_of("operators"));
+Bytes operator_secret(std::string_view token) {
+    return jwt::hmac_sha256(bytes_of(token), bytes_of("operators"));
 }
 
 aws::Pairs attributes_of(const reconcile::Entry& entry, const FleetNames& fleet) {

@@ -14,6 +14,9 @@ struct FleetNames {
     std::string environment{};
     std::string registry{};  ///< ID or ARN of the Cloud Map service that lists the nodes.
     std::string token{};     ///< Secret token that a new node presents to join the cluster.
+    /// ARN of the Secrets Manager secret that has the current and the earlier join tokens. Empty if
+    /// `token` is the only one.
+    std::string token_secret{};
     // Every task has its own IP address, so all tasks use the same ports.
     uint16_t p2p_port = 30303;
     uint16_t raft_port = 50400;
@@ -22,13 +25,13 @@ struct FleetNames {
 };
 
 /// Reads the required variables OTENTO_ENVIRONMENT, OTENTO_REGISTRY and OTENTO_JOIN_TOKEN, and the
-/// optional OTENTO_P2P_PORT, OTENTO_RAFT_PORT, OTENTO_HTTP_PORT and OTENTO_OPERATOR_PORT. Errors
-/// are recorded in `from`.
+/// optional OTENTO_P2P_PORT, OTENTO_RAFT_PORT, OTENTO_HTTP_PORT and OTENTO_OPERATOR_PORT. If
+/// OTENTO_TOKEN_SECRET is set, OTENTO_JOIN_TOKEN is optional too. Errors are recorded in `from`.
 void read_fleet_names(Variables& from, FleetNames& to);
 
 /// Returns the JWT secret of the nodes' operator port. It is derived from the join token, which all
 /// nodes and the Lambda function have.
-[[nodiscard]] Bytes operator_secret(const FleetNames& fleet);
+[[nodiscard]] Bytes operator_secret(std::string_view token);
 
 /// Returns the attributes that describe a node in Cloud Map and in events. Omits empty values.
 [[nodiscard]] aws::Pairs attributes_of(const reconcile::Entry& entry, const FleetNames& fleet);

@@ -20,12 +20,19 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
     variables.read("OTENTO_GENESIS", out.genesis);
     variables.read_if_set("OTENTO_ARCHIVE", out.archive);
     variables.read_if_set("OTENTO_RESTORE", out.restore);
+    variables.read_if_set("OTENTO_CONTROL", out.control);
+    variables.read_if_set("OTENTO_CLUSTER", out.cluster);
+    variables.read_if_set("OTENTO_SERVICE", out.service);
+    variables.read_number("OTENTO_REPORT_SECONDS", out.report_s, 1U, 60U);
     variables.read_if_set("OTENTO_FOLDER", out.folder);
     variables.read_if_set("OTENTO_EVENT_SOURCE", out.event_source);
     variables.read_if_set("OTENTO_EVENT_TYPE", out.event_type);
     variables.read_number("OTENTO_NODES", out.nodes, 1U, 9U);
     if (std::string error = variables.error(); !error.empty()) {
         return Err(std::move(error));
+    }
+    if (out.fleet.token.empty()) {
+        return Err(std::string("required environment variables are not set: OTENTO_JOIN_TOKEN"));
     }
     if (!out.restore.empty() && out.archive.empty()) {
         return Err(std::string("OTENTO_RESTORE needs OTENTO_ARCHIVE"));
@@ -64,6 +71,10 @@ std::string token_file(const TaskSettings& settings) {
     return settings.folder + "/join.token";
 }
 
+std::string presented_token_file(const TaskSettings& settings) {
+    return settings.folder + "/presented.token";
+}
+
 std::string genesis_file(const TaskSettings& settings) {
     return settings.folder + "/genesis.json";
 }
@@ -81,7 +92,7 @@ std::vector<std::string> node_command_line(const TaskSettings& settings,
     add("--genesis", genesis_file(settings));
     add("--bootstrap-expect", std::to_string(settings.nodes));
     add("--join", "file:" + peer_list_file(settings));
-    add("--join-token", "file:" + token_file(settings));
+    add("--join-token", "file:" + presented_token_file(settings));
     add("--accept-join-token", "file:" + token_file(settings));
     add("--advertise", identity.host);
     add("--port", std::to_string(fleet.p2p_port));

@@ -17,10 +17,17 @@ struct TaskSettings {
     std::string metadata{};  ///< URL of the ECS task metadata endpoint.
     std::string genesis{};   ///< Location of the genesis file, as s3://BUCKET/KEY.
     std::string archive{};   ///< Location of the chain's archive. Empty disables archiving.
-    /// Block number at which the chain's backup archive must end to be restored. If it is set and
-    /// matches, a node without a Raft log restores the archive before it starts. Empty disables
-    /// restoring.
+    /// Block number at which the chain's backup archive must end to be restored without a request
+    /// from the operator. The task restores only if no member runs. Empty disables this.
     std::string restore{};
+    /// Location of the tasks' reports and the operator's requests, as s3://BUCKET/PREFIX. Empty
+    /// disables both.
+    std::string control{};
+    /// The task's ECS cluster and service. If they are empty, the task neither protects itself nor
+    /// adapts the number of voters to the service's size.
+    std::string cluster{};
+    std::string service{};
+    uint32_t report_s = 60;  ///< Seconds between two reports of an unchanged state.
     std::string folder = "/var/lib/otento";
     uint32_t nodes = 3;  ///< Number of nodes that bootstrap the cluster together.
     std::string event_source = "otento";
@@ -51,8 +58,11 @@ struct TaskIdentity {
 [[nodiscard]] std::string peer_list_file(const TaskSettings& settings);
 /// Returns the path at which the task stores the downloaded genesis file.
 [[nodiscard]] std::string genesis_file(const TaskSettings& settings);
-/// Returns the path of the file that holds the join token.
+/// Returns the path of the file that holds the join token which the node accepts.
 [[nodiscard]] std::string token_file(const TaskSettings& settings);
+/// Returns the path of the file that holds the join token which the node presents. It differs from
+/// the accepted one while the token is being rotated.
+[[nodiscard]] std::string presented_token_file(const TaskSettings& settings);
 
 /// Publishes the node's state to EventBridge, where a rule starts the fleet's reconciliation
 /// workflow.

@@ -1,4 +1,4 @@
-// The only file of the fleet that includes pugixml.
+// Parses the load balancer's XML responses.
 #include <fleet/cloud/target_group.hpp>
 
 #include <pugixml.hpp>

@@ -22,17 +22,32 @@ constexpr std::string_view STATUS_REQUESTS =
 constexpr uint32_t POLL_TIMEOUT_MS = 3'000;
 constexpr uint32_t CHANGE_TIMEOUT_MS = 30'000;
 
-Result<std::string, std::string> exchange(const std::string& endpoint, const std::string& bearer,
+/// Sends `calls` with the first of `bearers` that the node does not reject.
+Result<std::string, std::string> exchange(const std::string& endpoint,
+                                          const std::vector<std::string>& bearers,
                                           uint32_t timeout_ms, std::string_view calls) {
-    const auto transport = client::open_transport(
-        endpoint, {.connect_timeout_ms = 1'000, .timeout_ms = timeout_ms, .bearer = bearer});
-    auto response = transport
-                        ? (*transport)->exchange(calls)
-                        : Result<std::string, client::TransportFailure>(Err(transport.error()));
-    if (!response) {
-        return Err(std::string(response.error().detail));
+    std::string why = "the fleet has no token for " + endpoint;
+    for (const std::string& bearer : bearers) {
+        const auto transport = client::open_transport(
+            endpoint, {.connect_timeout_ms = 1'000, .timeout_ms = timeout_ms, .bearer = bearer});
+        auto response = transport
+                            ? (*transport)->exchange(calls)
+                            : Result<std::string, client::TransportFailure>(Err(transport.error()));
+        if (response) {
+            return *std::move(response);
+        }
+        why = response.error().detail;
+        if (response.error().error != client::TransportError::refused) {
+            break;
+        }
     }
-    return *std::move(response);
+    return Err(std::move(why));
+}
+
+Result<NodeStatus, std::string> request_status(const std::string& endpoint,
+                                               const std::vector<std::string>& bearers) {
+    TRY(std::string response, exchange(endpoint, bearers, POLL_TIMEOUT_MS, STATUS_REQUESTS));
+    return parse_node_status(std::move(response));
 }
 
 bool is_set(Value object, std::string_view key) {
@@ -84,6 +99,7 @@ Result<NodeStatus, std::string> parse_node_status(std::string response) {
     if (!members || !autopilot) {
         return out;
     }
+    out.voters_min = number_of<uint64_t>(*autopilot, "minVoters");
     out.view.leader = number_of<uint64_t>(*autopilot, "decides");
     const auto listed = members->find("members");
     const auto records = autopilot->find("members");
@@ -104,8 +120,7 @@ Result<NodeStatus, std::string> parse_node_status(std::string response) {
 }
 
 Result<NodeStatus, std::string> query_node(const std::string& endpoint, const std::string& bearer) {
-    TRY(std::string response, exchange(endpoint, bearer, POLL_TIMEOUT_MS, STATUS_REQUESTS));
-    return parse_node_status(std::move(response));
+    return request_status(endpoint, {bearer});
 }
 
 Result<ClusterView, std::string> ClusterClient::poll() {
@@ -115,7 +130,7 @@ Result<ClusterView, std::string> ClusterClient::poll() {
     ClusterView out;
     responses_.clear();
     for (const std::string& url : urls_) {
-        auto status = query_node(url, bearer_);
+        auto status = request_status(url, bearers_);
         responses_.emplace(url, status);
         if (!status) {
             why = status.error();
@@ -143,12 +158,13 @@ Result<ClusterView, std::string> ClusterClient::poll() {
 }
 
 Result<void, std::string> ClusterClient::call(const std::vector<std::string>& urls,
-                                              std::string_view method, uint64_t raft_id) const {
+                                              std::string_view method,
+                                              const std::string& parameter) const {
     std::string why = "the fleet has no running node to query";
-    const std::string calls =
-        fmt::format(R"([{{"jsonrpc":"2.0","id":1,"method":"{}","params":[{}]}}])", method, raft_id);
+    const std::string calls = fmt::format(
+        R"([{{"jsonrpc":"2.0","id":1,"method":"{}","params":[{}]}}])", method, parameter);
     for (const std::string& url : urls) {
-        auto response = exchange(url, bearer_, CHANGE_TIMEOUT_MS, calls);
+        auto response = exchange(url, bearers_, CHANGE_TIMEOUT_MS, calls);
         if (!response) {
             why = response.error();
             continue;
@@ -166,19 +182,23 @@ Result<void, std::string> ClusterClient::call(const std::vector<std::string>& ur
 }
 
 Result<void, std::string> ClusterClient::report_failed(uint64_t raft_id) {
-    return call(urls_, "otento_reportGone", raft_id);
+    return call(urls_, "otento_reportGone", std::to_string(raft_id));
 }
 
 Result<void, std::string> ClusterClient::leave(const std::string& url, uint64_t raft_id) {
-    return call({url}, "otento_reportGone", raft_id);
+    return call({url}, "otento_reportGone", std::to_string(raft_id));
 }
 
 Result<void, std::string> ClusterClient::promote(uint64_t raft_id) {
-    return call(urls_, "raft_promoteToPeer", raft_id);
+    return call(urls_, "raft_promoteToPeer", std::to_string(raft_id));
 }
 
 Result<void, std::string> ClusterClient::remove(uint64_t raft_id) {
-    return call(urls_, "raft_removePeer", raft_id);
+    return call(urls_, "raft_removePeer", std::to_string(raft_id));
+}
+
+Result<void, std::string> ClusterClient::set_voters_min(uint64_t voters) {
+    return call(urls_, "otento_setAutopilot", fmt::format(R"({{"minVoters":{}}})", voters));
 }
 
 }  // namespace otento::cluster_client

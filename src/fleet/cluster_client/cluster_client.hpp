@@ -32,6 +32,8 @@ struct NodeStatus {
     std::string reason{};  ///< Why the node is ready or not, as /readyz reports it.
     /// Number of historical blocks that the node still has to download from its peers.
     uint64_t missing_blocks = 0;
+    /// The autopilot's setting minVoters. 0 means that the node did not report it.
+    uint64_t voters_min = 0;
 };
 /// Parses a node's response to the batch of otento_members, otento_autopilot and otento_status.
 [[nodiscard]] Result<NodeStatus, std::string> parse_node_status(std::string response);
@@ -46,7 +48,9 @@ class ClusterClient {
     /// Sets the JSON-RPC URLs of the nodes to contact.
     void set_nodes(std::vector<std::string> urls) { urls_ = std::move(urls); }
     /// Sets the bearer token for requests to the nodes. Empty sends none.
-    void set_bearer(std::string token) { bearer_ = std::move(token); }
+    void set_bearer(std::string token) { bearers_ = {std::move(token)}; }
+    /// Sets several bearer tokens. If a node rejects one, the client tries the next.
+    void set_bearers(std::vector<std::string> tokens) { bearers_ = std::move(tokens); }
 
     /// Queries all nodes and returns the member list of the first one that knows a leader. A member
     /// counts as serving only if it reports itself as ready. Fails if no node knows a leader.
@@ -65,13 +69,16 @@ class ClusterClient {
     [[nodiscard]] Result<void, std::string> promote(uint64_t raft_id);
     /// Removes a member from the cluster, even if it is still running.
     [[nodiscard]] Result<void, std::string> remove(uint64_t raft_id);
+    /// Sets the number of voters below which the autopilot removes none without a replacement.
+    [[nodiscard]] Result<void, std::string> set_voters_min(uint64_t voters);
 
   private:
     [[nodiscard]] Result<void, std::string> call(const std::vector<std::string>& urls,
-                                                 std::string_view method, uint64_t raft_id) const;
+                                                 std::string_view method,
+                                                 const std::string& parameter) const;
 
     std::vector<std::string> urls_;
-    std::string bearer_;
+    std::vector<std::string> bearers_{""};
     std::map<std::string, Result<NodeStatus, std::string>> responses_;
 };
 

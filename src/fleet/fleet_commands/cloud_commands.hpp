@@ -1,4 +1,5 @@
-// The `otento-fleet` subcommands that run on AWS. deploy/aws/template.yaml sets their environment.
+// The `otento-fleet` subcommands for a fleet on AWS. deploy/aws/template.yaml sets the environment
+// of those that run there.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -19,8 +20,16 @@ namespace otento::fleet_commands {
 [[nodiscard]] Result<void, std::string> run_task(const std::vector<std::string>& flags,
                                                  const StopSignal& stop);
 
-/// Succeeds if the node in `datadir` is ready and has finished downloading the chain's history.
-/// Blocks that go missing after the first complete download do not fail the check.
+/// Succeeds unless ECS should replace the task whose node runs in `datadir`. See
+/// cloud::health_problem() for the rules.
 [[nodiscard]] Result<void, std::string> check_health(const std::string& datadir);
+
+/// Prints the state of the CloudFormation stack named in `options.arguments`, and the operator's
+/// next step. With `options.wait`, first waits until every node serves clients.
+[[nodiscard]] Result<void, std::string> explain_stack(const FleetOptions& options);
+/// Asks the waiting tasks of a stack that has lost all members to restore the archive.
+[[nodiscard]] Result<void, std::string> restore_stack(const FleetOptions& options);
+/// Asks the most advanced survivor of a stack that has lost its majority to continue alone.
+[[nodiscard]] Result<void, std::string> recover_stack(const FleetOptions& options);
 
 }  // namespace otento::fleet_commands

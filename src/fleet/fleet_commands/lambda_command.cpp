@@ -3,6 +3,8 @@
 #include <fleet/cloud/aws_fleet.hpp>
 #include <fleet/cloud/lambda.hpp>
 
+#include <fmt/core.h>
+
 namespace otento::fleet_commands {
 
 Result<void, std::string> run_lambda(const StopSignal& stop) {
@@ -22,7 +24,10 @@ Result<void, std::string> run_lambda(const StopSignal& stop) {
     constexpr uint32_t NO_TIMEOUT_S = 1U << 30;
     const auto runtime = aws::make_http({.stall_timeout_s = NO_TIMEOUT_S});
     return Err(cloud::serve_lambda(*api, *runtime, [&](std::string_view) {
-        return Result<std::string, std::string>(cloud::to_json(fleet.step()));
+        const cloud::Outcome outcome = fleet.step();
+        fmt::print("{}\n", cloud::to_log_line(outcome));
+        std::fflush(stdout);
+        return Result<std::string, std::string>(cloud::to_json(outcome));
     }));
 }
 

@@ -30,6 +30,7 @@ struct Task {
     /// True if the task is about to stop or restart, and should receive no new requests.
     bool leaving = false;
     bool ended = false;  ///< True if the task has stopped permanently and its disk is lost.
+    std::string zone{};  ///< The task's Availability Zone. Empty if the fleet has no zones.
     friend bool operator==(const Task&, const Task&) = default;
 };
 

@@ -243,12 +243,11 @@ class Planner {
             return !claimed(entry.raft_id) &&
                    std::ranges::find(members(), entry.raft_id, &Member::raft_id) != members().end();
         }
-        const auto ended = [&](const Task& task) { return task.id == entry.task && task.ended; };
+        // A task that the task list no longer names has ended: ECS forgets it after an hour.
         const auto is_live_member = [&](const Entry& other) {
             return other.raft_id != 0 && is_live(other.task);
         };
-        return std::ranges::none_of(*observed_.tasks, ended) ||
-               std::ranges::any_of(*observed_.registry, is_live_member);
+        return std::ranges::any_of(*observed_.registry, is_live_member);
     }
 
     const Observation& observed_;

@@ -140,8 +140,9 @@ TEST(Reconcile, removes_ended_nodes_from_the_registry_before_a_new_bootstrap) {
     }
     EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t1"}));
     observed.tasks->clear();
-    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action))
-        << "nobody says they ended";
+    EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t1"})) << "ECS forgot the tasks";
+    observed.tasks->push_back(task(1));
+    EXPECT_TRUE(std::holds_alternative<Wait>(next_step(observed).action)) << "a member survives";
     observed.registry->back().raft_id = 0;
     EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t3"})) << "it never was a member";
 }
