@@ -7,13 +7,14 @@ Parameters:
     Description: VPC in which the nodes, the load balancer and the Lambda function run
   Subnets:
     Type: List<AWS::EC2::Subnet::Id>
-    Description: Private subnets for the nodes, one Availability Zone per node, with a route to the container registry and to the AWS APIs
+    Description: Private subnets for the nodes in three Availability Zones. Each zone needs its own route to the container registry and to the AWS APIs
   BalancerSubnets:
     Type: List<AWS::EC2::Subnet::Id>
     Description: Subnets for the internal load balancer, to which clients connect
   ClientRange:
     Type: String
-    Description: CIDR range of the clients that may connect to the load balancer, such as 10.0.0.0/8
+    Default: ""
+    Description: CIDR range that may connect to the load balancer in addition to the members of the output ClientGroup; normally empty
   Image:
     Type: String
     Description: URI of the node image built from deploy/container/Containerfile, pinned by digest
@@ -23,14 +24,39 @@ Parameters:
   JoinToken:
     Type: String
     NoEcho: true
-    MinLength: 16
-    Description: Secret that a new node presents to join the cluster; use a random string of at least 16 characters
+    Default: ""
+    AllowedPattern: "^$|^.{16,}$"
+    Description: Secret that a new node presents to join the cluster, of at least 16 characters; leave empty to have one generated
+  TokenVersion:
+    Type: String
+    Default: "1"
+    AllowedPattern: "[0-9]{1,4}"
+    Description: Raise this number to generate a new join token and to replace all tasks, one at a time
   Nodes:
     Type: Number
     Default: 3
-    MinValue: 1
-    MaxValue: 9
-    Description: Number of nodes in the cluster
+    AllowedValues: [1, 2, 3, 4, 5, 6, 7, 8, 9]
+    Description: Number of nodes. Three survive the loss of one node, and five the loss of two. One or two survive no loss
+  Cpu:
+    Type: String
+    Default: "1024"
+    AllowedValues: ["512", "1024", "2048", "4096", "8192", "16384"]
+    Description: CPU units of each node; 1024 is one vCPU
+  Memory:
+    Type: String
+    Default: "4096"
+    AllowedPattern: "[0-9]+"
+    Description: Memory of each node in MiB; Fargate must allow it together with Cpu
+  NodeFlags:
+    Type: String
+    Default: ""
+    AllowedPattern: '^$|^\S+( \S+)*$'
+    Description: Additional flags for the nodes, separated by single spaces, such as --cache 1024
+  StartupSeconds:
+    Type: Number
+    Default: 1800
+    MinValue: 0
+    Description: Time that a new task has to join and fetch all blocks before ECS replaces it. A restore has no time limit
   StorageGiB:
     Type: Number
     Default: 50
@@ -41,19 +67,59 @@ Parameters:
     Type: String
     Default: ""
     AllowedPattern: "[0-9]*"
-    Description: To recover from the loss of all nodes, set this to the number of the archive's last block. New nodes then restore the archive. Ignored once the archive has newer blocks
+    Description: Number of the archive's last block, with which a new stack starts from ExistingArchive. Ignored while a member runs, and once the archive has newer blocks
+  ExistingArchive:
+    Type: String
+    Default: ""
+    Description: Name of an S3 bucket with an archive under ledger/, which the stack continues instead of creating a bucket. Set it only when you create the stack
   Certificate:
     Type: String
     Default: ""
     Description: ARN of the certificate with which the load balancer serves HTTPS; leave empty to serve plain HTTP
+  Domain:
+    Type: String
+    Default: ""
+    Description: DNS name that Certificate covers and that clients use, such as ledger.example.com
+  HostedZone:
+    Type: String
+    Default: ""
+    Description: ID of the Route 53 hosted zone in which the stack points Domain at the load balancer; leave empty to do that yourself
+  AlarmEmail:
+    Type: String
+    Default: ""
+    Description: Email address that the stack subscribes to its alarms
   StopEventSource:
     Type: String
     Default: aws.ecs
     Description: EventBridge source of the events that report stopped tasks; change it only for an AWS emulator
 
+Mappings:
+  # MaximumPercent allows exactly one extra task, because ECS rounds down. Bootstrap is the number of initial members. It is the
+  # same for three to five nodes, so that scaling between them replaces no task. Tolerance is the number of voters that may fail.
+  Sizes:
+    "1": { MaximumPercent: 200, Bootstrap: "1", Majority: 1, Tolerance: 0 }
+    "2": { MaximumPercent: 150, Bootstrap: "2", Majority: 2, Tolerance: 0 }
+    "3": { MaximumPercent: 134, Bootstrap: "3", Majority: 2, Tolerance: 1 }
+    "4": { MaximumPercent: 125, Bootstrap: "3", Majority: 2, Tolerance: 1 }
+    "5": { MaximumPercent: 120, Bootstrap: "3", Majority: 3, Tolerance: 2 }
+    "6": { MaximumPercent: 117, Bootstrap: "5", Majority: 3, Tolerance: 2 }
+    "7": { MaximumPercent: 115, Bootstrap: "5", Majority: 3, Tolerance: 2 }
+    "8": { MaximumPercent: 113, Bootstrap: "5", Majority: 3, Tolerance: 2 }
+    "9": { MaximumPercent: 112, Bootstrap: "5", Majority: 3, Tolerance: 2 }
+
 Conditions:
   Encrypted: !Not [!Equals [!Ref Certificate, ""]]
   Restores: !Not [!Equals [!Ref RestoreBlock, ""]]
+  OwnsArchive: !Equals [!Ref ExistingArchive, ""]
+  HasClientRange: !Not [!Equals [!Ref ClientRange, ""]]
+  HasJoinToken: !Not [!Equals [!Ref JoinToken, ""]]
+  HasNodeFlags: !Not [!Equals [!Ref NodeFlags, ""]]
+  HasDomain: !Not [!Equals [!Ref Domain, ""]]
+  HasRecord: !And [!Condition HasDomain, !Not [!Equals [!Ref HostedZone, ""]]]
+  HasAlarmEmail: !Not [!Equals [!Ref AlarmEmail, ""]]
+  LacksDomain: !And [!Condition Encrypted, !Not [!Condition HasDomain]]
+  TooFewNodes: !Or [!Equals [!Ref Nodes, "1"], !Equals [!Ref Nodes, "2"]]
+  Redundant: !Not [!Condition TooFewNodes]
 
 Resources:
   Cluster:
@@ -66,19 +132,30 @@ Resources:
 
   Archive:
     Type: AWS::S3::Bucket
+    Condition: OwnsArchive
     DeletionPolicy: Retain
     UpdateReplacePolicy: Retain
     Properties:
       VersioningConfiguration: { Status: Enabled }
+      # The archiver deletes small files after merging them, and every task rewrites its report once a minute.
+      LifecycleConfiguration:
+        Rules:
+          - { Id: old-versions, Status: Enabled, NoncurrentVersionExpiration: { NoncurrentDays: 7 }, ExpiredObjectDeleteMarker: true }
+          - { Id: reports, Status: Enabled, Prefix: control/tasks/, ExpirationInDays: 7 }
       PublicAccessBlockConfiguration: { BlockPublicAcls: true, BlockPublicPolicy: true, IgnorePublicAcls: true, RestrictPublicBuckets: true }
 
   # Nodes accept connections from other nodes, the load balancer and the Lambda function. The load balancer accepts clients.
-  # The group Members has no rules: it only identifies nodes in the rules of NodeGroup.
+  # The groups Members and Clients have no rules: they only identify nodes and clients in the rules of other groups.
   # Changing a GroupDescription makes CloudFormation replace the security group.
   Members:
     Type: AWS::EC2::SecurityGroup
     Properties:
       GroupDescription: Marks nodes of the ledger for each other
+      VpcId: !Ref Vpc
+  Clients:
+    Type: AWS::EC2::SecurityGroup
+    Properties:
+      GroupDescription: Clients that may connect to the ledger
       VpcId: !Ref Vpc
   NodeGroup:
     Type: AWS::EC2::SecurityGroup
@@ -88,6 +165,7 @@ Resources:
       SecurityGroupIngress:
         - { SourceSecurityGroupId: !Ref Members, IpProtocol: tcp, FromPort: 30303, ToPort: 30303 }
         - { SourceSecurityGroupId: !Ref Members, IpProtocol: tcp, FromPort: 50400, ToPort: 50400 }
+        - { SourceSecurityGroupId: !Ref Members, IpProtocol: tcp, FromPort: 8551, ToPort: 8551 }
         - { SourceSecurityGroupId: !Ref BalancerGroup, IpProtocol: tcp, FromPort: 8545, ToPort: 8545 }
         - { SourceSecurityGroupId: !Ref FunctionGroup, IpProtocol: tcp, FromPort: 8551, ToPort: 8551 }
   BalancerGroup:
@@ -95,7 +173,9 @@ Resources:
     Properties:
       GroupDescription: Load balancer of the ledger
       VpcId: !Ref Vpc
-      SecurityGroupIngress: [{ IpProtocol: tcp, FromPort: 8545, ToPort: 8545, CidrIp: !Ref ClientRange }]
+      SecurityGroupIngress:
+        - { SourceSecurityGroupId: !Ref Clients, IpProtocol: tcp, FromPort: 8545, ToPort: 8545 }
+        - !If [HasClientRange, { IpProtocol: tcp, FromPort: 8545, ToPort: 8545, CidrIp: !Ref ClientRange }, !Ref AWS::NoValue]
   FunctionGroup:
     Type: AWS::EC2::SecurityGroup
     Properties:
@@ -118,7 +198,16 @@ Resources:
       Scheme: internal
       Subnets: !Ref BalancerSubnets
       SecurityGroups: [!Ref BalancerGroup]
-      LoadBalancerAttributes: [{ Key: idle_timeout.timeout_seconds, Value: "600" }]
+      # A node closes an idle connection after 120 seconds. The load balancer must do so first, or clients would get 502.
+      LoadBalancerAttributes: [{ Key: idle_timeout.timeout_seconds, Value: "110" }]
+  Record:
+    Type: AWS::Route53::RecordSet
+    Condition: HasRecord
+    Properties:
+      HostedZoneId: !Ref HostedZone
+      Name: !Ref Domain
+      Type: A
+      AliasTarget: { DNSName: !GetAtt Balancer.DNSName, HostedZoneId: !GetAtt Balancer.CanonicalHostedZoneID }
   Targets:
     Type: AWS::ElasticLoadBalancingV2::TargetGroup
     Properties:
@@ -131,7 +220,11 @@ Resources:
       HealthCheckTimeoutSeconds: 2
       HealthyThresholdCount: 2
       UnhealthyThresholdCount: 2
-      TargetGroupAttributes: [{ Key: deregistration_delay.timeout_seconds, Value: "30" }]
+      # A filter exists on one node only. A client that keeps cookies stays with that node.
+      TargetGroupAttributes:
+        - { Key: deregistration_delay.timeout_seconds, Value: "30" }
+        - { Key: stickiness.enabled, Value: "true" }
+        - { Key: stickiness.type, Value: lb_cookie }
   Listener:
     Type: AWS::ElasticLoadBalancingV2::Listener
     Properties:
@@ -145,16 +238,19 @@ Resources:
   # The service does not register its tasks with the load balancer. The Lambda function does so once a node is in sync.
   Service:
     Type: AWS::ECS::Service
-    DependsOn: [Listener, Workflow]
+    DependsOn: [Listener, Workflow, Lifecycle, NodeRule, StopRule, Sweep]
     Properties:
       ServiceName: !Sub "${AWS::StackName}-nodes"
       Cluster: !Ref Cluster
       TaskDefinition: !Ref Task
       DesiredCount: !Ref Nodes
       LaunchType: FARGATE
-      # ECS rounds down, so 134 % allows one extra task for three to five nodes, and more for larger clusters.
-      DeploymentConfiguration: { MinimumHealthyPercent: 100, MaximumPercent: 134 }
-      AvailabilityZoneRebalancing: DISABLED
+      DeploymentConfiguration:
+        MinimumHealthyPercent: 100
+        MaximumPercent: !FindInMap [Sizes, !Ref Nodes, MaximumPercent]
+        DeploymentCircuitBreaker: { Enable: true, Rollback: true }
+      HealthCheckGracePeriodSeconds: !Ref StartupSeconds
+      AvailabilityZoneRebalancing: ENABLED
       NetworkConfiguration:
         AwsvpcConfiguration: { Subnets: !Ref Subnets, SecurityGroups: [!Ref NodeGroup, !Ref Members], AssignPublicIp: DISABLED }
   Task:
@@ -163,8 +259,8 @@ Resources:
       Family: !Sub "${AWS::StackName}-node"
       RequiresCompatibilities: [FARGATE]
       NetworkMode: awsvpc
-      Cpu: "1024"
-      Memory: "4096"
+      Cpu: !Ref Cpu
+      Memory: !Ref Memory
       EphemeralStorage: { SizeInGiB: !Ref StorageGiB }
       ExecutionRoleArn: !GetAtt StartRole.Arn
       TaskRoleArn: !GetAtt NodeRole.Arn
@@ -172,20 +268,31 @@ Resources:
         - Name: node
           Image: !Ref Image
           EntryPoint: [otento-fleet, task]
+          Command: !If [HasNodeFlags, !Split [" ", !Sub "-- ${NodeFlags}"], !Ref AWS::NoValue]
           StopTimeout: 120
           PortMappings: [{ ContainerPort: 8545 }, { ContainerPort: 8551 }, { ContainerPort: 30303 }, { ContainerPort: 50400 }]
           Environment:
             - { Name: OTENTO_ENVIRONMENT, Value: !Ref AWS::StackName }
             - { Name: OTENTO_REGISTRY, Value: !Ref Registry }
-            - { Name: OTENTO_NODES, Value: !Ref Nodes }
+            - { Name: OTENTO_NODES, Value: !FindInMap [Sizes, !Ref Nodes, Bootstrap] }
             - { Name: OTENTO_GENESIS, Value: !Sub "s3://${Files}/genesis.json" }
-            - { Name: OTENTO_ARCHIVE, Value: !Sub "s3://${Archive}/ledger" }
+            - { Name: OTENTO_ARCHIVE, Value: !Sub ["s3://${Bucket}/ledger", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }] }
+            - { Name: OTENTO_CONTROL, Value: !Sub ["s3://${Bucket}/control", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }] }
+            - { Name: OTENTO_CLUSTER, Value: !Ref Cluster }
+            - { Name: OTENTO_SERVICE, Value: !Sub "${AWS::StackName}-nodes" }
+            - { Name: OTENTO_TOKEN_SECRET, Value: !Ref Token }
+            # No program reads this variable. A new value makes ECS replace the tasks, and new tasks accept the new token.
+            - { Name: OTENTO_TOKEN_VERSION, Value: !Ref TokenVersion }
             - !If [Restores, { Name: OTENTO_RESTORE, Value: !Ref RestoreBlock }, !Ref AWS::NoValue]
           Secrets: [{ Name: OTENTO_JOIN_TOKEN, ValueFrom: !Ref Token }]
-          # A healthy node is a member and in sync. A new node must also fetch all old blocks, and has 15 minutes to do so.
+          # A new node is healthy once it is in sync and has all old blocks. It stays healthy while the cluster has no leader.
+          # Images of release ec390ea have no `health` command and exit with code 2, so they are checked with `otento status`.
           HealthCheck:
-            Command: [CMD, otento-fleet, health, /var/lib/otento/data]
-            Interval: 60
+            Command:
+              - CMD-SHELL
+              - 'data=${OTENTO_FOLDER:-/var/lib/otento}/data; otento-fleet health $data; code=$?; [ $code = 2 ] || exit $code; otento status $data'
+            Interval: 30
+            Timeout: 10
             Retries: 10
             StartPeriod: 300
           LogConfiguration:
@@ -194,7 +301,9 @@ Resources:
   Token:
     Type: AWS::SecretsManager::Secret
     Properties:
-      SecretString: !Ref JoinToken
+      SecretString: !If [HasJoinToken, !Ref JoinToken, !Ref AWS::NoValue]
+      # CloudFormation generates a new value whenever this property changes. TokenVersion is in it only for that reason.
+      GenerateSecretString: !If [HasJoinToken, !Ref AWS::NoValue, { PasswordLength: 48, ExcludePunctuation: true, ExcludeCharacters: !Ref TokenVersion }]
   StartRole:
     Type: AWS::IAM::Role
     Properties:
@@ -220,7 +329,14 @@ Resources:
             Statement:
               - { Effect: Allow, Action: "events:PutEvents", Resource: !Sub "arn:${AWS::Partition}:events:${AWS::Region}:${AWS::AccountId}:event-bus/default" }
               - { Effect: Allow, Action: "servicediscovery:ListInstances", Resource: !GetAtt Registry.Arn }
-              - { Effect: Allow, Action: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject", "s3:ListBucket"], Resource: [!GetAtt Archive.Arn, !Sub "${Archive.Arn}/*"] }
+              - Effect: Allow
+                Action: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject", "s3:ListBucket"]
+                Resource:
+                  - !Sub ["arn:${AWS::Partition}:s3:::${Bucket}", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }]
+                  - !Sub ["arn:${AWS::Partition}:s3:::${Bucket}/*", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }]
+              - { Effect: Allow, Action: "ecs:DescribeServices", Resource: !Sub "arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:service/${Cluster}/${AWS::StackName}-nodes" }
+              - { Effect: Allow, Action: "ecs:UpdateTaskProtection", Resource: !Sub "arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task/${Cluster}/*" }
+              - { Effect: Allow, Action: ["secretsmanager:ListSecretVersionIds", "secretsmanager:GetSecretValue"], Resource: !Ref Token }
               - { Effect: Allow, Action: "s3:GetObject", Resource: !Sub "arn:${AWS::Partition}:s3:::${Files}/genesis.json" }
 
   # The role of the reconciling Lambda function. Only this role may change the registry and the target group.
@@ -240,6 +356,11 @@ Resources:
               - { Effect: Allow, Action: ["servicediscovery:ListInstances", "servicediscovery:RegisterInstance", "servicediscovery:DeregisterInstance"], Resource: !GetAtt Registry.Arn }
               - { Effect: Allow, Action: ["servicediscovery:GetOperation", "elasticloadbalancing:DescribeTargetHealth"], Resource: "*" }
               - { Effect: Allow, Action: ["elasticloadbalancing:RegisterTargets", "elasticloadbalancing:DeregisterTargets"], Resource: !Ref Targets }
+              - { Effect: Allow, Action: ["secretsmanager:ListSecretVersionIds", "secretsmanager:GetSecretValue"], Resource: !Ref Token }
+  FunctionLogs:
+    Type: AWS::Logs::LogGroup
+    Properties:
+      RetentionInDays: 30
   Function:
     Type: AWS::Lambda::Function
     Properties:
@@ -250,6 +371,7 @@ Resources:
       Role: !GetAtt FunctionRole.Arn
       MemorySize: 256
       Timeout: 120
+      LoggingConfig: { LogGroup: !Ref FunctionLogs }
       VpcConfig: { SubnetIds: !Ref Subnets, SecurityGroupIds: [!Ref FunctionGroup] }
       Environment:
         Variables:
@@ -258,7 +380,85 @@ Resources:
           OTENTO_REGISTRY: !Ref Registry
           OTENTO_TARGET_GROUP: !Ref Targets
           OTENTO_ENVIRONMENT: !Ref AWS::StackName
-          OTENTO_JOIN_TOKEN: !Ref JoinToken
+          OTENTO_TOKEN_SECRET: !Ref Token
+
+  # Before any task starts or changes, Lifecycle checks that the Lambda package works with this template. When the stack is
+  # deleted, it empties the registry, because Cloud Map does not delete a service that has instances. It runs outside the VPC,
+  # so that it also works when the stack is rolled back because its subnets have no route to AWS.
+  Lifecycle:
+    Type: AWS::CloudFormation::CustomResource
+    Properties:
+      ServiceToken: !GetAtt LifecycleFunction.Arn
+      ServiceTimeout: 900
+      Function: !Ref Function
+      Registry: !Ref Registry
+  LifecycleRole:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{ Effect: Allow, Principal: { Service: lambda.amazonaws.com }, Action: sts:AssumeRole }]
+      ManagedPolicyArns: [!Sub "arn:${AWS::Partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"]
+      Policies:
+        - PolicyName: lifecycle
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement:
+              - { Effect: Allow, Action: "lambda:InvokeFunction", Resource: !GetAtt Function.Arn }
+              - { Effect: Allow, Action: "cloudformation:DescribeStacks", Resource: !Ref AWS::StackId }
+              - { Effect: Allow, Action: ["servicediscovery:ListInstances", "servicediscovery:DeregisterInstance"], Resource: !GetAtt Registry.Arn }
+  LifecycleFunction:
+    Type: AWS::Lambda::Function
+    Properties:
+      Runtime: python3.13
+      Handler: index.handler
+      Role: !GetAtt LifecycleRole.Arn
+      Timeout: 600
+      LoggingConfig: { LogGroup: !Ref FunctionLogs }
+      Code:
+        ZipFile: |
+          import json, time, urllib.request
+          import botocore.config, botocore.session
+
+          def client(name):
+              config = botocore.config.Config(read_timeout=130, retries={"total_max_attempts": 3})
+              return botocore.session.get_session().create_client(name, config=config)
+
+          def check_package(function):
+              result = client("lambda").invoke(FunctionName=function, Payload=b"{}")
+              if "FunctionError" in result:
+                  raise RuntimeError("The stack's function does not run. Upload this release's otento-fleet.zip, run "
+                      "'aws lambda update-function-code' if the stack exists, and check that the subnets can reach AWS: "
+                      + result["Payload"].read().decode())
+
+          def empty_registry(stack, registry):
+              status = client("cloudformation").describe_stacks(StackName=stack)["Stacks"][0]["StackStatus"]
+              if status.startswith("UPDATE"):
+                  return  # Only this resource is being deleted, and the cluster keeps running.
+              cloud_map = client("servicediscovery")
+              deadline = time.monotonic() + 300
+              while instances := cloud_map.list_instances(ServiceId=registry)["Instances"]:
+                  if time.monotonic() > deadline:
+                      raise RuntimeError("The registry still has instances. Delete the stack again.")
+                  for instance in instances:
+                      try:
+                          cloud_map.deregister_instance(ServiceId=registry, InstanceId=instance["Id"])
+                      except (cloud_map.exceptions.DuplicateRequest, cloud_map.exceptions.InstanceNotFound):
+                          pass  # An earlier request removes it.
+                  time.sleep(2)
+
+          def handler(event, context):
+              response = {key: event[key] for key in ("StackId", "RequestId", "LogicalResourceId")}
+              response.update(Status="SUCCESS", PhysicalResourceId=event.get("PhysicalResourceId", "lifecycle"))
+              try:
+                  if event["RequestType"] == "Create":
+                      check_package(event["ResourceProperties"]["Function"])
+                  elif event["RequestType"] == "Delete":
+                      empty_registry(event["StackId"], event["ResourceProperties"]["Registry"])
+              except Exception as error:
+                  response.update(Status="FAILED", Reason=str(error)[:1000])
+              urllib.request.urlopen(urllib.request.Request(
+                  event["ResponseURL"], json.dumps(response).encode(), {"Content-Type": ""}, method="PUT"), timeout=30)
 
   Story:
     Type: AWS::Logs::LogGroup
@@ -337,7 +537,12 @@ Resources:
       Queues: [!Ref Undelivered]
       PolicyDocument:
         Version: "2012-10-17"
-        Statement: [{ Effect: Allow, Principal: { Service: events.amazonaws.com }, Action: "sqs:SendMessage", Resource: !GetAtt Undelivered.Arn }]
+        Statement:
+          - Effect: Allow
+            Principal: { Service: events.amazonaws.com }
+            Action: "sqs:SendMessage"
+            Resource: !GetAtt Undelivered.Arn
+            Condition: { ArnEquals: { "aws:SourceArn": [!GetAtt NodeRule.Arn, !GetAtt StopRule.Arn] } }
   NodeRule:
     Type: AWS::Events::Rule
     Properties:
@@ -356,6 +561,44 @@ Resources:
       Description: Starts the reconciliation workflow every minute, in case an event was lost
       ScheduleExpression: rate(1 minute)
       Targets: [{ Id: workflow, Arn: !Ref Workflow, RoleArn: !GetAtt RuleRole.Arn }]
+
+  AlarmTopic:
+    Type: AWS::SNS::Topic
+  AlarmSubscription:
+    Type: AWS::SNS::Subscription
+    Condition: HasAlarmEmail
+    Properties: { TopicArn: !Ref AlarmTopic, Protocol: email, Endpoint: !Ref AlarmEmail }
+  # Each task logs a JSON report once a minute, and the function logs one for each step. These filters turn them into metrics.
+  ArchiveLagMetric:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: "{ $.archiveLagSeconds >= -1 }"
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: ArchiveLagSeconds, MetricValue: $.archiveLagSeconds }]
+  DiskMetric:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: "{ $.diskPercent >= -1 }"
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: DiskPercent, MetricValue: $.diskPercent }]
+  BlockMetric:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: "{ $.block >= -1 }"
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: Block, MetricValue: $.block }]
+  ToleranceMetric:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref FunctionLogs
+      FilterPattern: "{ $.failureTolerance >= -1 }"
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: FailureTolerance, MetricValue: $.failureTolerance }]
+  ZoneToleranceMetric:
+    Type: AWS::Logs::MetricFilter
+    Properties:
+      LogGroupName: !Ref FunctionLogs
+      FilterPattern: "{ $.zoneTolerance >= -1 }"
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: ZoneTolerance, MetricValue: $.zoneTolerance }]
   UndeliveredAlarm:
     Type: AWS::CloudWatch::Alarm
     Properties:
@@ -368,10 +611,12 @@ Resources:
       EvaluationPeriods: 1
       Threshold: 0
       ComparisonOperator: GreaterThanThreshold
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
   UnhealthyAlarm:
     Type: AWS::CloudWatch::Alarm
     Properties:
-      AlarmDescription: Fewer than two nodes pass the load balancer's health check. Inspect the ECS service's events and the nodes' logs
+      AlarmDescription: Fewer nodes than a majority pass the load balancer's health check. Run otento-fleet explain
       Namespace: AWS/ApplicationELB
       MetricName: HealthyHostCount
       Dimensions:
@@ -380,14 +625,138 @@ Resources:
       Statistic: Minimum
       Period: 60
       EvaluationPeriods: 2
-      Threshold: 2
+      Threshold: !FindInMap [Sizes, !Ref Nodes, Majority]
       ComparisonOperator: LessThanThreshold
       TreatMissingData: breaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  ToleranceAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: The cluster survives fewer failures than it should, or the stack's function does not run. Run otento-fleet explain
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: FailureTolerance
+      Statistic: Maximum
+      Period: 60
+      EvaluationPeriods: 10
+      Threshold: !FindInMap [Sizes, !Ref Nodes, Tolerance]
+      ComparisonOperator: LessThanThreshold
+      TreatMissingData: breaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  ZoneAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: Redundant
+    Properties:
+      AlarmDescription: The loss of one Availability Zone would end the majority. Check that Subnets covers three working zones
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: ZoneTolerance
+      Statistic: Maximum
+      Period: 60
+      EvaluationPeriods: 30
+      Threshold: 1
+      ComparisonOperator: LessThanThreshold
+      TreatMissingData: notBreaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  ArchiveLagAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: The archive lacks blocks that are over a minute old, or no task reports. Read the archiver's errors in the nodes' logs
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: ArchiveLagSeconds
+      Statistic: Maximum
+      Period: 60
+      EvaluationPeriods: 3
+      Threshold: 60
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      TreatMissingData: breaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  DiskAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: A node's disk is at least 80 % full. Raise StorageGiB
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: DiskPercent
+      Statistic: Maximum
+      Period: 60
+      EvaluationPeriods: 3
+      Threshold: 80
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      TreatMissingData: notBreaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  WorkflowAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: The reconciliation workflow has kept timing out for 45 minutes. The log of the stack's function names what it waits for
+      Namespace: AWS/States
+      MetricName: ExecutionsTimedOut
+      Dimensions: [{ Name: StateMachineArn, Value: !Ref Workflow }]
+      Statistic: Sum
+      Period: 300
+      EvaluationPeriods: 9
+      Threshold: 0
+      ComparisonOperator: GreaterThanThreshold
+      TreatMissingData: notBreaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  Dashboard:
+    Type: AWS::CloudWatch::Dashboard
+    Properties:
+      DashboardName: !Sub "${AWS::StackName}-${AWS::Region}"
+      DashboardBody: !Sub |
+        { "widgets": [
+          { "type": "metric", "x": 0, "y": 0, "width": 8, "height": 6, "properties": { "region": "${AWS::Region}", "period": 60,
+            "title": "Voters and zones that may fail", "stat": "Minimum", "metrics": [["Otento/${AWS::StackName}", "FailureTolerance"], ["Otento/${AWS::StackName}", "ZoneTolerance"]] } },
+          { "type": "metric", "x": 8, "y": 0, "width": 8, "height": 6, "properties": { "region": "${AWS::Region}", "period": 60,
+            "title": "Archive lag in seconds", "stat": "Maximum", "metrics": [["Otento/${AWS::StackName}", "ArchiveLagSeconds"]] } },
+          { "type": "metric", "x": 16, "y": 0, "width": 8, "height": 6, "properties": { "region": "${AWS::Region}", "period": 60,
+            "title": "Disk usage in percent", "stat": "Maximum", "metrics": [["Otento/${AWS::StackName}", "DiskPercent"]] } },
+          { "type": "metric", "x": 0, "y": 6, "width": 8, "height": 6, "properties": { "region": "${AWS::Region}", "period": 60,
+            "title": "Latest block", "stat": "Maximum", "metrics": [["Otento/${AWS::StackName}", "Block"]] } },
+          { "type": "metric", "x": 8, "y": 6, "width": 8, "height": 6, "properties": { "region": "${AWS::Region}", "period": 60,
+            "title": "Requests and errors", "stat": "Sum", "metrics": [["AWS/ApplicationELB", "RequestCount", "LoadBalancer", "${Balancer.LoadBalancerFullName}"], [".", "HTTPCode_ELB_5XX_Count", ".", "."]] } },
+          { "type": "metric", "x": 16, "y": 6, "width": 8, "height": 6, "properties": { "region": "${AWS::Region}", "period": 60,
+            "title": "CPU and memory in percent", "stat": "Maximum", "metrics": [["AWS/ECS", "CPUUtilization", "ClusterName", "${Cluster}", "ServiceName", "${AWS::StackName}-nodes"], [".", "MemoryUtilization", ".", ".", ".", "."]] } }
+        ] }
 
+# otento-fleet reads the outputs Cluster, Service and ArchiveBucket, and prints those whose names start with Warning.
 Outputs:
   Endpoint:
     Description: JSON-RPC URL for clients; it accepts both HTTP and WebSocket
-    Value: !If [Encrypted, !Sub "https://${Balancer.DNSName}:8545", !Sub "http://${Balancer.DNSName}:8545"]
+    Value: !Sub ["${Scheme}://${Host}:8545", { Scheme: !If [Encrypted, https, http], Host: !If [HasDomain, !Ref Domain, !GetAtt Balancer.DNSName] }]
+  Balancer:
+    Description: DNS name of the load balancer, to which Domain must point
+    Value: !GetAtt Balancer.DNSName
+  ClientGroup:
+    Description: Security group that a client needs in order to connect to the load balancer
+    Value: !Ref Clients
   ArchiveBucket:
     Description: S3 bucket that holds the chain's archive; it is kept when the stack is deleted
-    Value: !Ref Archive
+    Value: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive]
+  AlarmTopic:
+    Description: SNS topic that receives all alarms
+    Value: !Ref AlarmTopic
+  Cluster:
+    Description: Name of the ECS cluster
+    Value: !Ref Cluster
+  Service:
+    Description: Name of the ECS service
+    Value: !Sub "${AWS::StackName}-nodes"
+  TokenSecret:
+    Description: Secrets Manager secret that holds the join token
+    Value: !Ref Token
+  WarningClientRange:
+    Condition: HasClientRange
+    Value: !Sub "Every host in ${ClientRange} can read the chain and fill its disks. Give the clients the output ClientGroup and empty ClientRange."
+  WarningJoinToken:
+    Condition: HasJoinToken
+    Value: The join token is a parameter, and running tasks keep accepting an old value. Empty JoinToken and raise TokenVersion.
+  WarningNodes:
+    Condition: TooFewNodes
+    Value: With fewer than three nodes, the loss of one task stops the ledger. Set Nodes to 3 or 5.
+  WarningCertificate:
+    Condition: LacksDomain
+    Value: The certificate does not cover the load balancer's own name, so clients reject Endpoint. Set Domain.

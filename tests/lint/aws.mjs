@@ -1,10 +1,23 @@
 // Validates the templates in deploy/aws against AWS's schemas, and the workflow against the Amazon States Language.
 // usage: aws.mjs FOLDER CFN-LINT
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+
+const INLINE_BYTES_MAX = 51_200;
+
+/**
+ * Checks that ECS may start exactly one extra task for each allowed number of nodes.
+ * @param {string} text
+ */
+function checkSizes(text) {
+    for (let nodes = 1; nodes <= 9; nodes++) {
+        const percent = Number(new RegExp(`"${nodes}": \\{ MaximumPercent: (\\d+)`).exec(text)?.[1]);
+        if (Math.floor(nodes * percent / 100) !== nodes + 1) throw new Error(`MaximumPercent for ${nodes} nodes must allow one extra task`);
+    }
+}
 
 const [folder, cfnLint] = process.argv.slice(2);
 const template = join(folder, 'template.yaml');
@@ -15,6 +28,10 @@ const dir = mkdtempSync(join(tmpdir(), 'otento-aws-'));
 try {
     const wallet = join(dir, 'otento-wallet.yaml');
     writeFileSync(wallet, execFileSync(process.execPath, [join(folder, 'wallet/pack.mjs')]));
+    for (const path of [template, wallet]) {
+        if (statSync(path).size > INLINE_BYTES_MAX) throw new Error(`${path} is too large for 'aws cloudformation deploy' without a bucket`);
+    }
+    checkSizes(readFileSync(template, 'utf8'));
     if (spawnSync(cfnLint, [template, wallet], { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
     const file = join(dir, 'workflow.json');
     writeFileSync(file, definition);

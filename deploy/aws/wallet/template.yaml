@@ -17,6 +17,10 @@ Parameters:
   Ledger:
     Type: String
     Description: JSON-RPC URL of the Otento cluster (the Endpoint output of the cluster's stack)
+  LedgerClientGroup:
+    Type: String
+    Default: ""
+    Description: Security group that lets the wallet connect to the cluster (the ClientGroup output of the cluster's stack)
   Domain:
     Type: String
     Description: Public DNS name of the wallet, such as coin.example.com; point it at this stack's Balancer output
@@ -40,6 +44,77 @@ Parameters:
     MinValue: 1
     MaxValue: 20
     Description: Number of wallet instances to run
+  LoginSecurity:
+    Type: String
+    Default: strict
+    AllowedValues: [strict, relaxed]
+    Description: With strict, every user needs an authenticator app, logs in only on the login page and can change only WritableAttributes. With relaxed, none of this applies
+  WritableAttributes:
+    Type: CommaDelimitedList
+    Default: locale
+    Description: User attributes that a user or a connected identity provider may change
+  IgnoreEmailCase:
+    Type: String
+    Default: "false"
+    AllowedValues: ["true", "false"]
+    Description: Whether logins ignore the case of email addresses. Set it to true for a new user pool; Cognito cannot change it later
+  DatabaseCaUrl:
+    Type: String
+    Default: https://truststore.pki.rds.amazonaws.com/global/global-bundle.pem
+    AllowedPattern: "^$|^https://.+"
+    Description: URL of the CA certificates that verify the database; if it is empty, the connection is encrypted but not verified
+  ProtectDatabase:
+    Type: String
+    Default: "false"
+    AllowedValues: ["true", "false"]
+    Description: Whether RDS refuses to delete the database. Turn it on after the stack is created, because it blocks rollback and deletion
+  ExistingTreasuryKey:
+    Type: String
+    Default: ""
+    Description: ID of the KMS treasury key that an earlier stack retained. Set it only when you create the stack
+  ExistingMasterKey:
+    Type: String
+    Default: ""
+    Description: ID of the KMS master key that an earlier stack retained. Set it only when you create the stack
+  ExistingUserPool:
+    Type: String
+    Default: ""
+    Description: ID of the Cognito user pool that an earlier stack retained. Set it only when you create the stack
+  DatabaseSnapshot:
+    Type: String
+    Default: ""
+    Description: Identifier of the RDS snapshot from which to create the database. Changing it replaces the database
+  AlarmTopic:
+    Type: String
+    Default: ""
+    Description: ARN of the SNS topic for alarms (the AlarmTopic output of the cluster's stack)
+  StatusToken:
+    Type: String
+    Default: ""
+    Description: ARN of a Secrets Manager secret that holds a wallet API token. It enables the alarm for stuck payments
+
+Rules:
+  SnapshotNeedsItsKeys:
+    RuleCondition: !Not [!Equals [!Ref DatabaseSnapshot, ""]]
+    Assertions:
+      - Assert: !Or
+          - !And [!Equals [!Ref ExistingTreasuryKey, ""], !Equals [!Ref ExistingMasterKey, ""]]
+          - !And [!Not [!Equals [!Ref ExistingTreasuryKey, ""]], !Not [!Equals [!Ref ExistingMasterKey, ""]]]
+        AssertDescription: A database from another stack needs both ExistingTreasuryKey and ExistingMasterKey
+
+Conditions:
+  HasClientGroup: !Not [!Equals [!Ref LedgerClientGroup, ""]]
+  Strict: !Equals [!Ref LoginSecurity, strict]
+  Relaxed: !Not [!Condition Strict]
+  IgnoresCase: !Equals [!Ref IgnoreEmailCase, "true"]
+  TrustsDatabase: !Equals [!Ref DatabaseCaUrl, ""]
+  OwnsTreasuryKey: !Equals [!Ref ExistingTreasuryKey, ""]
+  OwnsMasterKey: !Equals [!Ref ExistingMasterKey, ""]
+  OwnsUserPool: !Equals [!Ref ExistingUserPool, ""]
+  NewDatabase: !Equals [!Ref DatabaseSnapshot, ""]
+  HasAlarmTopic: !Not [!Equals [!Ref AlarmTopic, ""]]
+  HasStatusToken: !Not [!Equals [!Ref StatusToken, ""]]
+  LacksStatusToken: !Not [!Condition HasStatusToken]
 
 Mappings:
   Resolver:
@@ -49,9 +124,11 @@ Mappings:
 Resources:
   # The coin is unusable without these two keys and the database, so deleting the stack retains the keys and a database snapshot.
   # OfficeKey is the treasury key. Renaming a resource would make CloudFormation replace it.
+  # The account can administer the keys, but only a role with the tag otento-wallet can use them.
   OfficeKey:
     Type: AWS::KMS::Key
-    DeletionPolicy: Retain
+    Condition: OwnsTreasuryKey
+    DeletionPolicy: RetainExceptOnCreate
     UpdateReplacePolicy: Retain
     Properties:
       Description: Treasury key that signs mints, burns and other administrator transactions
@@ -59,16 +136,35 @@ Resources:
       KeyUsage: SIGN_VERIFY
       KeyPolicy:
         Version: "2012-10-17"
-        Statement: [{ Effect: Allow, Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }, Action: "kms:*", Resource: "*" }]
+        Statement:
+          - Effect: Allow
+            Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }
+            Action: ["kms:CreateAlias", "kms:Describe*", "kms:Enable*", "kms:Disable*", "kms:Get*", "kms:List*", "kms:PutKeyPolicy", "kms:Update*", "kms:DeleteAlias", "kms:TagResource", "kms:UntagResource", "kms:ScheduleKeyDeletion", "kms:CancelKeyDeletion"]
+            Resource: "*"
+          - Effect: Allow
+            Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }
+            Action: ["kms:GetPublicKey", "kms:Sign"]
+            Resource: "*"
+            Condition: { StringEquals: { "aws:PrincipalTag/otento-wallet": "true" } }
   MasterKey:
     Type: AWS::KMS::Key
-    DeletionPolicy: Retain
+    Condition: OwnsMasterKey
+    DeletionPolicy: RetainExceptOnCreate
     UpdateReplacePolicy: Retain
     Properties:
       Description: Encrypts the wallet's master key, which protects all users' private keys
       KeyPolicy:
         Version: "2012-10-17"
-        Statement: [{ Effect: Allow, Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }, Action: "kms:*", Resource: "*" }]
+        Statement:
+          - Effect: Allow
+            Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }
+            Action: ["kms:CreateAlias", "kms:Describe*", "kms:Enable*", "kms:Disable*", "kms:Get*", "kms:List*", "kms:PutKeyPolicy", "kms:Update*", "kms:DeleteAlias", "kms:TagResource", "kms:UntagResource", "kms:ScheduleKeyDeletion", "kms:CancelKeyDeletion"]
+            Resource: "*"
+          - Effect: Allow
+            Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }
+            Action: ["kms:Encrypt", "kms:Decrypt"]
+            Resource: "*"
+            Condition: { StringEquals: { "aws:PrincipalTag/otento-wallet": "true" } }
 
   # Changing a GroupDescription makes CloudFormation replace the security group.
   BalancerGroup:
@@ -109,12 +205,13 @@ Resources:
       AllocatedStorage: "20"
       MaxAllocatedStorage: 200
       StorageType: gp3
-      StorageEncrypted: true
+      DBSnapshotIdentifier: !If [NewDatabase, !Ref AWS::NoValue, !Ref DatabaseSnapshot]
+      StorageEncrypted: !If [NewDatabase, true, !Ref AWS::NoValue]
       MultiAZ: true
       BackupRetentionPeriod: 14
-      DeletionProtection: true
-      DBName: wallet
-      MasterUsername: wallet
+      DeletionProtection: !Ref ProtectDatabase
+      DBName: !If [NewDatabase, wallet, !Ref AWS::NoValue]
+      MasterUsername: !If [NewDatabase, wallet, !Ref AWS::NoValue]
       MasterUserPassword: !Sub "{{resolve:secretsmanager:${DatabasePassword}}}"
       DBSubnetGroupName: !Ref DatabaseSubnets
       VPCSecurityGroups: [!Ref DatabaseGroup]
@@ -122,34 +219,47 @@ Resources:
   # The users who may log in. A company directory can be added to this pool as an identity provider.
   People:
     Type: AWS::Cognito::UserPool
-    DeletionPolicy: Retain
+    Condition: OwnsUserPool
+    DeletionPolicy: RetainExceptOnCreate
     UpdateReplacePolicy: Retain
     Properties:
       UsernameAttributes: [email]
       AutoVerifiedAttributes: [email]
       AdminCreateUserConfig: { AllowAdminCreateUserOnly: true }
-      MfaConfiguration: OPTIONAL
+      UsernameConfiguration: !If [IgnoresCase, { CaseSensitive: false }, !Ref AWS::NoValue]
+      UserAttributeUpdateSettings: { AttributesRequireVerificationBeforeUpdate: [email] }
+      # Cognito cannot require MFA for one group only, and its login page offers it only if it is required.
+      MfaConfiguration: !If [Strict, "ON", OPTIONAL]
       EnabledMfas: [SOFTWARE_TOKEN_MFA]
   LogIn:
     Type: AWS::Cognito::UserPoolDomain
     Properties:
       Domain: !Ref LogInPrefix
-      UserPoolId: !Ref People
+      UserPoolId: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool]
   Client:
     Type: AWS::Cognito::UserPoolClient
     Properties:
-      UserPoolId: !Ref People
+      UserPoolId: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool]
       SupportedIdentityProviders: [COGNITO]
       AllowedOAuthFlowsUserPoolClient: true
       AllowedOAuthFlows: [code]
       AllowedOAuthScopes: [openid, email, profile]
       CallbackURLs: [!Sub "https://${Domain}/callback"]
+      ExplicitAuthFlows: !If [Strict, [ALLOW_REFRESH_TOKEN_AUTH], !Ref AWS::NoValue]
+      WriteAttributes: !If [Strict, !Ref WritableAttributes, !Ref AWS::NoValue]
       PreventUserExistenceErrors: ENABLED
+  # The groups are retained with the pool, because deleting them would delete their lists of members.
   Office:
     Type: AWS::Cognito::UserPoolGroup
+    Condition: OwnsUserPool
+    DeletionPolicy: RetainExceptOnCreate
+    UpdateReplacePolicy: Delete
     Properties: { UserPoolId: !Ref People, GroupName: coin-office, Description: Administrators of the coin }
   Auditors:
     Type: AWS::Cognito::UserPoolGroup
+    Condition: OwnsUserPool
+    DeletionPolicy: RetainExceptOnCreate
+    UpdateReplacePolicy: Delete
     Properties: { UserPoolId: !Ref People, GroupName: coin-audit, Description: Auditors who can read all balances and audit logs }
 
   Balancer:
@@ -194,10 +304,13 @@ Resources:
       DesiredCount: !Ref Wallets
       LaunchType: FARGATE
       HealthCheckGracePeriodSeconds: 120
-      DeploymentConfiguration: { MinimumHealthyPercent: 100, MaximumPercent: 200 }
+      DeploymentConfiguration: { MinimumHealthyPercent: 100, MaximumPercent: 200, DeploymentCircuitBreaker: { Enable: true, Rollback: true } }
       LoadBalancers: [{ ContainerName: wallet, ContainerPort: 8600, TargetGroupArn: !Ref Targets }]
       NetworkConfiguration:
-        AwsvpcConfiguration: { Subnets: !Ref Subnets, SecurityGroups: [!Ref WalletGroup], AssignPublicIp: DISABLED }
+        AwsvpcConfiguration:
+          Subnets: !Ref Subnets
+          SecurityGroups: [!Ref WalletGroup, !If [HasClientGroup, !Ref LedgerClientGroup, !Ref AWS::NoValue]]
+          AssignPublicIp: DISABLED
   Task:
     Type: AWS::ECS::TaskDefinition
     Properties:
@@ -208,10 +321,13 @@ Resources:
       Memory: "1024"
       ExecutionRoleArn: !GetAtt StartRole.Arn
       TaskRoleArn: !GetAtt WalletRole.Arn
+      Volumes: [{ Name: certificates }]
       ContainerDefinitions:
         - Name: wallet
           Image: !Ref Image
           PortMappings: [{ ContainerPort: 8600 }]
+          MountPoints: [{ SourceVolume: certificates, ContainerPath: /certificates, ReadOnly: true }]
+          DependsOn: !If [TrustsDatabase, !Ref AWS::NoValue, [{ ContainerName: certificates, Condition: SUCCESS }]]
           # With --init, the first task to start deploys the coin.
           Command:
             - serve
@@ -221,11 +337,13 @@ Resources:
             - --symbol
             - !Ref CoinSymbol
             - --treasury-key
-            - !Sub "kms:${OfficeKey}"
+            - !Sub ["kms:${Key}", { Key: !If [OwnsTreasuryKey, !Ref OfficeKey, !Ref ExistingTreasuryKey] }]
             - --master-key
-            - !Sub "kms:${MasterKey}"
+            - !Sub ["kms:${Key}", { Key: !If [OwnsMasterKey, !Ref MasterKey, !Ref ExistingMasterKey] }]
             - --database
-            - !Sub "postgres://wallet@${Database.Endpoint.Address}/wallet?sslmode=require"
+            - !Sub
+              - "postgres://wallet@${Database.Endpoint.Address}/wallet?sslmode=${Mode}"
+              - Mode: !If [TrustsDatabase, require, "verify-full&sslrootcert=/certificates/rds.pem"]
             - --nodes
             - !Ref Ledger
             - --listen
@@ -233,19 +351,31 @@ Resources:
             - --url
             - !Sub "https://${Domain}"
             - --issuer
-            - !Sub "https://cognito-idp.${AWS::Region}.${AWS::URLSuffix}/${People}"
+            - !Sub ["https://cognito-idp.${AWS::Region}.${AWS::URLSuffix}/${Pool}", { Pool: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool] }]
             - --client
             - !Ref Client
             - --groups-claim
             - cognito:groups
             - --admins
-            - !Ref Office
+            - coin-office
             - --auditors
-            - !Ref Auditors
+            - coin-audit
           Secrets: [{ Name: PGPASSWORD, ValueFrom: !Ref DatabasePassword }]
           LogConfiguration:
             LogDriver: awslogs
             Options: { awslogs-group: !Ref Logs, awslogs-region: !Ref AWS::Region, awslogs-stream-prefix: wallet }
+        # Debian does not include the certificate authorities of RDS, so this container downloads them before the wallet starts.
+        - !If
+          - TrustsDatabase
+          - !Ref AWS::NoValue
+          - Name: certificates
+            Image: public.ecr.aws/amazonlinux/amazonlinux:2023
+            Essential: false
+            Command: [curl, --fail, --silent, --show-error, --retry, "5", --output, /certificates/rds.pem, !Ref DatabaseCaUrl]
+            MountPoints: [{ SourceVolume: certificates, ContainerPath: /certificates }]
+            LogConfiguration:
+              LogDriver: awslogs
+              Options: { awslogs-group: !Ref Logs, awslogs-region: !Ref AWS::Region, awslogs-stream-prefix: wallet }
   StartRole:
     Type: AWS::IAM::Role
     Properties:
@@ -264,13 +394,103 @@ Resources:
       AssumeRolePolicyDocument:
         Version: "2012-10-17"
         Statement: [{ Effect: Allow, Principal: { Service: ecs-tasks.amazonaws.com }, Action: sts:AssumeRole }]
+      Tags: [{ Key: otento-wallet, Value: "true" }]
       Policies:
         - PolicyName: keys
           PolicyDocument:
             Version: "2012-10-17"
             Statement:
-              - { Effect: Allow, Action: ["kms:GetPublicKey", "kms:Sign"], Resource: !GetAtt OfficeKey.Arn }
-              - { Effect: Allow, Action: ["kms:Encrypt", "kms:Decrypt"], Resource: !GetAtt MasterKey.Arn }
+              - Effect: Allow
+                Action: ["kms:GetPublicKey", "kms:Sign"]
+                Resource: !Sub ["arn:${AWS::Partition}:kms:${AWS::Region}:${AWS::AccountId}:key/${Key}", { Key: !If [OwnsTreasuryKey, !Ref OfficeKey, !Ref ExistingTreasuryKey] }]
+              - Effect: Allow
+                Action: ["kms:Encrypt", "kms:Decrypt"]
+                Resource: !Sub ["arn:${AWS::Partition}:kms:${AWS::Region}:${AWS::AccountId}:key/${Key}", { Key: !If [OwnsMasterKey, !Ref MasterKey, !Ref ExistingMasterKey] }]
+
+  UnhealthyAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmDescription: No wallet passes the load balancer's health check. Inspect the ECS service's events and the wallet's log
+      Namespace: AWS/ApplicationELB
+      MetricName: HealthyHostCount
+      Dimensions:
+        - { Name: TargetGroup, Value: !GetAtt Targets.TargetGroupFullName }
+        - { Name: LoadBalancer, Value: !GetAtt Balancer.LoadBalancerFullName }
+      Statistic: Minimum
+      Period: 60
+      EvaluationPeriods: 2
+      Threshold: 1
+      ComparisonOperator: LessThanThreshold
+      TreatMissingData: breaching
+      AlarmActions: !If [HasAlarmTopic, [!Ref AlarmTopic], !Ref AWS::NoValue]
+  # Once a minute, StatusFunction logs the age of the oldest pending payment from /api/status.
+  StatusRole:
+    Type: AWS::IAM::Role
+    Condition: HasStatusToken
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{ Effect: Allow, Principal: { Service: lambda.amazonaws.com }, Action: sts:AssumeRole }]
+      ManagedPolicyArns: [!Sub "arn:${AWS::Partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"]
+      Policies:
+        - PolicyName: token
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement: [{ Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: !Ref StatusToken }]
+  StatusFunction:
+    Type: AWS::Lambda::Function
+    Condition: HasStatusToken
+    Properties:
+      Runtime: python3.13
+      Handler: index.handler
+      Role: !GetAtt StatusRole.Arn
+      Timeout: 30
+      LoggingConfig: { LogGroup: !Ref Logs }
+      Environment: { Variables: { STATUS_URL: !Sub "https://${Domain}/api/status", STATUS_TOKEN: !Ref StatusToken } }
+      Code:
+        ZipFile: |
+          import json, os, urllib.request
+          import botocore.session
+
+          def handler(event, context):
+              secrets = botocore.session.get_session().create_client("secretsmanager")
+              token = secrets.get_secret_value(SecretId=os.environ["STATUS_TOKEN"])["SecretString"].strip()
+              request = urllib.request.Request(os.environ["STATUS_URL"], headers={"Authorization": "Bearer " + token})
+              status = json.load(urllib.request.urlopen(request, timeout=20))
+              report = {"oldestPaymentSeconds": status["waitingMs"] // 1000}
+              print(json.dumps(report))
+              return report
+  StatusSchedule:
+    Type: AWS::Events::Rule
+    Condition: HasStatusToken
+    Properties:
+      ScheduleExpression: rate(1 minute)
+      Targets: [{ Id: status, Arn: !GetAtt StatusFunction.Arn }]
+  StatusPermission:
+    Type: AWS::Lambda::Permission
+    Condition: HasStatusToken
+    Properties: { FunctionName: !Ref StatusFunction, Action: "lambda:InvokeFunction", Principal: events.amazonaws.com, SourceArn: !GetAtt StatusSchedule.Arn }
+  PaymentMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasStatusToken
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: "{ $.oldestPaymentSeconds >= 0 }"
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: OldestPaymentSeconds, MetricValue: $.oldestPaymentSeconds }]
+  PaymentAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasStatusToken
+    Properties:
+      AlarmDescription: A payment has been pending for five minutes, or the wallet's status cannot be read. Check the cluster and /api/status
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: OldestPaymentSeconds
+      Statistic: Maximum
+      Period: 60
+      EvaluationPeriods: 3
+      Threshold: 300
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      TreatMissingData: breaching
+      AlarmActions: !If [HasAlarmTopic, [!Ref AlarmTopic], !Ref AWS::NoValue]
 
   # The wallet API as GraphQL. Clients send a Cognito token, which both AppSync and the wallet verify.
   Api:
@@ -278,7 +498,7 @@ Resources:
     Properties:
       Name: !Ref AWS::StackName
       AuthenticationType: AMAZON_COGNITO_USER_POOLS
-      UserPoolConfig: { UserPoolId: !Ref People, AwsRegion: !Ref AWS::Region, DefaultAction: ALLOW, AppIdClientRegex: !Ref Client }
+      UserPoolConfig: { UserPoolId: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool], AwsRegion: !Ref AWS::Region, DefaultAction: ALLOW, AppIdClientRegex: !Ref Client }
   Schema:
     Type: AWS::AppSync::GraphQLSchema
     Properties:
@@ -299,7 +519,22 @@ Outputs:
     Value: !GetAtt Balancer.DNSName
   People:
     Description: ID of the Cognito user pool, for 'aws cognito-idp admin-create-user'
-    Value: !Ref People
+    Value: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool]
+  TreasuryKey:
+    Description: ID of the KMS treasury key, which is kept when the stack is deleted
+    Value: !If [OwnsTreasuryKey, !Ref OfficeKey, !Ref ExistingTreasuryKey]
+  MasterKey:
+    Description: ID of the KMS master key, which is kept when the stack is deleted
+    Value: !If [OwnsMasterKey, !Ref MasterKey, !Ref ExistingMasterKey]
   GraphQL:
     Description: URL of the GraphQL API
     Value: !GetAtt Api.GraphQLUrl
+  WarningLogin:
+    Condition: Relaxed
+    Value: Administrators need only a password, and users can change their own names. Set LoginSecurity to strict.
+  WarningDatabase:
+    Condition: TrustsDatabase
+    Value: The wallet does not verify the database's certificate. Set DatabaseCaUrl.
+  WarningPayments:
+    Condition: LacksStatusToken
+    Value: No alarm watches for stuck payments. Set StatusToken.
