@@ -1,6 +1,7 @@
 // Deploys deploy/aws/template.yaml on a third-party AWS emulator, with real nodes as its tasks. Events and a schedule
 // start the workflow, whose function keeps the service registry and the target group up to date. The test reads the
-// results with the AWS CLI.
+// results with the AWS CLI. It uses the parameters and variables of release ec390ea, and starts and stops the tasks itself;
+// aws-operations.mjs leaves that to a model of ECS.
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -89,7 +90,7 @@ await suite('the AWS deployment on an emulator', async () => {
     }, seconds);
     step('the template deploys', async () => {
         names = await deploy();
-        cluster = (await cloud.aws('ecs', 'describe-clusters').catch(() => null))?.clusters?.[0]?.clusterArn;
+        cluster = (await cloud.aws('ecs', 'describe-clusters', '--clusters', names.Cluster)).clusters[0].clusterArn;
         console.log(`${Object.keys(names).length} resources are deployed`);
     });
 
@@ -102,7 +103,7 @@ await suite('the AWS deployment on an emulator', async () => {
     };
     const balance = async (task) => Number(await call(task.rpc, 'eth_getBalance', [to, 'latest']));
     const stopped = (task) => cloud.aws('events', 'put-events',
-        '--entries', JSON.stringify([tasks.stopEvent(task, SOURCE, names.Cluster ?? cluster)]));
+        '--entries', JSON.stringify([tasks.stopEvent(task, SOURCE, cluster)]));
     let first, second, third;
     step('three tasks bootstrap a cluster and appear in the registry and the target group', async () => {
         const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json')));

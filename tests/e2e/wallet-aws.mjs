@@ -26,16 +26,18 @@ const fleet = async (...words) => {
     return JSON.parse(stdout);
 };
 
-async function deploy() {
+/** Deploys the wallet's template. Its status function, if there is one, calls the first local wallet. */
+async function deploy(stack = 'coin', parameters = {}) {
     const template = join(dir, 'otento-wallet.yaml');
-    writeFileSync(template, (await run(process.execPath, [join(ROOT, 'deploy/aws/wallet/pack.mjs')])).stdout);
+    writeFileSync(template, (await run(process.execPath, [join(ROOT, 'deploy/aws/wallet/pack.mjs')])).stdout
+        .replace('!Sub "https://${Domain}/api/status"', `"http://127.0.0.1:${ports[0]}/api/status"`));
     await cloud.ready();
     const { Vpc } = await cloud.aws('ec2', 'create-vpc', '--cidr-block', '10.0.0.0/16');
     const { Subnet } = await cloud.aws('ec2', 'create-subnet', '--vpc-id', Vpc.VpcId, '--cidr-block', '10.0.1.0/24');
-    return cloud.deploy('coin', template,
+    return cloud.deploy(stack, template,
         { Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, Image: 'otento-wallet',
         Ledger: 'http://ledger.example:8545', Domain: 'coin.example',
-            Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: 'company-coin' });
+            Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: `company-${stack}`, ...parameters });
 }
 
 await suite("the wallet's AWS deployment on an emulator", async () => {
@@ -60,10 +62,25 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         console.log(`${Object.keys(names).length} resources are deployed`);
     });
 
+    const containersOf = async ({ Task }) => (await cloud.json('ecs', 'AmazonEC2ContainerServiceV20141113.DescribeTaskDefinition',
+        { taskDefinition: Task })).taskDefinition.containerDefinitions;
+    const cognito = (operation, input) => cloud.json('cognito-idp', `AWSCognitoIdentityProviderService.${operation}`, input);
+    step('the defaults require MFA, protect email addresses and verify the database', async () => {
+        const { UserPool } = await cognito('DescribeUserPool', { UserPoolId: names.People });
+        check(UserPool.MfaConfiguration === 'ON', `MFA is ${UserPool.MfaConfiguration}`);
+        const { UserPoolClient } = await cognito('DescribeUserPoolClient', { UserPoolId: names.People, ClientId: names.Client });
+        check(`${UserPoolClient.ExplicitAuthFlows} ${UserPoolClient.WriteAttributes}` === 'ALLOW_REFRESH_TOKEN_AUTH locale',
+            JSON.stringify(UserPoolClient));
+        const [wallet, certificates] = await containersOf(names);
+        const file = /sslmode=verify-full&sslrootcert=(\S+)/.exec(wallet.command.join(' '))?.[1];
+        check(certificates.command.includes(file), `the second container downloads ${file}`);
+        // The later steps log in with a password only.
+        await cognito('SetUserPoolMfaConfig', { UserPoolId: names.People, MfaConfiguration: 'OFF' });
+    });
+
     step('two wallets that start at the same time create one coin', async () => {
         // Runs the container's command, with only the addresses replaced by local ones.
-        const { taskDefinition } = await cloud.aws('ecs', 'describe-task-definition', '--task-definition', names.Task);
-        const [{ command }] = taskDefinition.containerDefinitions;
+        const [{ command }] = await containersOf(names);
         const start = (port) => {
             const here = { '--database': database.url, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
             const words = command.map((word, i) => here[command[i - 1]] ?? word);
@@ -167,6 +184,22 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         }
         const { refusals } = await office.ask('{ refusals { what by } }');
         check(refusals.some((one) => /invalid identity provider token/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
+    });
+
+    step('a second stack uses retained keys and users, and its status function reads the backlog', async () => {
+        const { IdToken } = await logIn('daichi@example.com', names.Client);
+        const { ARN } = await cloud.json('secretsmanager', 'secretsmanager.CreateSecret', { Name: 'status', SecretString: IdToken });
+        const second = await deploy('second', { ExistingTreasuryKey: names.OfficeKey, ExistingMasterKey: names.MasterKey,
+            ExistingUserPool: names.People, StatusToken: ARN });
+        check(!second.OfficeKey && !second.MasterKey && !second.People, 'the second stack creates no keys and no user pool');
+        const [[before], [after]] = await Promise.all([names, second].map(containersOf));
+        for (const flag of ['--treasury-key', '--master-key', '--issuer', '--admins']) {
+            const valueIn = ({ command }) => command[command.indexOf(flag) + 1];
+            check(valueIn(before) === valueIn(after), `${flag} is ${valueIn(after)}, and was ${valueIn(before)}`);
+        }
+        const response = await fetch(`${cloud.url}/2015-03-31/functions/${second.StatusFunction}/invocations`, { method: 'POST', body: '{}' });
+        const report = await response.json();
+        check(report.oldestPaymentSeconds === 0, JSON.stringify(report));
     });
 
     let code;

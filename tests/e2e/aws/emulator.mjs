@@ -20,7 +20,7 @@ export class Emulator {
         };
         const log = openSync(join(dir, 'emulator.log'), 'a');
         this.process = spawn(join(PROGRAMS, 'ministack'), [], { stdio: ['ignore', log, log], detached: true, env: {
-            ...this.env, BIND_HOST: '127.0.0.1', GATEWAY_PORT: String(port), IOT_MTLS_ENABLED: '0', SFTP_ENABLED: '0',
+            ...this.env, BIND_HOST: '127.0.0.1', MINISTACK_HOST: '127.0.0.1', GATEWAY_PORT: String(port), IOT_MTLS_ENABLED: '0', SFTP_ENABLED: '0',
                 LAMBDA_EXECUTOR: 'local' } });
     }
 
@@ -37,6 +37,26 @@ export class Emulator {
                 (error, out, err) => done({ code: error ? error.code : 0, stdout: out, stderr: err })));
         check(code === 0, `aws ${args.slice(0, 2).join(' ')}: ${stderr}`);
         return stdout.trim().startsWith('{') ? JSON.parse(stdout) : stdout;
+    }
+
+    /** Sends an unsigned request that the emulator routes to `service`. That takes far less CPU time than the AWS CLI. */
+    #post(service, headers, body) {
+        const authorization = `AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/${service}/aws4_request, SignedHeaders=host, Signature=0`;
+        return fetch(this.url, { method: 'POST', headers: { authorization, ...headers }, body });
+    }
+
+    /** Calls an operation with the Query protocol, and returns the XML of its result or error. */
+    async query(service, action, fields) {
+        return (await this.#post(service, {}, new URLSearchParams({ Action: action, ...fields }))).text();
+    }
+
+    /** Calls an operation with the JSON protocol, and returns its result. */
+    async json(service, target, input) {
+        const response = await this.#post(service, { 'x-amz-target': target, 'content-type': 'application/x-amz-json-1.1' },
+            JSON.stringify(input));
+        const text = await response.text();
+        check(response.ok, `${target}: ${text}`);
+        return JSON.parse(text);
     }
 
     /** Deploys a CloudFormation template, and returns the physical resource IDs by their logical IDs. */

@@ -1,0 +1,187 @@
+// Follows the AWS manual's commands on an emulator, with a model of ECS, real nodes and a client that keeps paying.
+//
+//   --scenarios NAME,…   runs the named SCENARIOS, each in a new account; "all" runs every one
+//   --seeds 1-50         runs a random sequence of --events events for each seed instead
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { openSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Account, TEMPLATE, manual } from './aws/account.mjs';
+import { Operations } from './aws/operations.mjs';
+import { ROOT, TEST_DATA, call, check, freePorts, parseOptions, random, removeFolder, until } from './lib.mjs';
+import { QuorumSource, blockObject, loadBlocks } from './quorum-source.mjs';
+import { onFailure, step, suite, teardown } from './suite.mjs';
+import { logInAs } from './wallet/wallet.mjs';
+
+const options = parseOptions({ scenarios: 'disasters', seeds: '', events: 4 });
+
+/** Starts a demo wallet behind the load balancer, and returns a function that makes one payment and returns the balance. */
+async function startWallet(account, children) {
+    const [port] = await freePorts(1);
+    const [program, url] = [join(account.programs, 'otento-wallet'), `http://127.0.0.1:${port}`];
+    const flags = ['--demo', '--dir', join(account.dir, 'wallet'), '--nodes', account.balancer.url];
+    await account.shell(`otento-wallet init ${flags.join(' ')}`);
+    const log = openSync(join(account.dir, 'wallet.log'), 'a');
+    children.push(spawn(program, ['serve', ...flags, '--listen', `127.0.0.1:${port}`], { stdio: ['ignore', log, log], env: account.cloud.env }));
+    const { people } = await until('the wallet serves', async () => (await fetch(`${url}/api/start`)).json());
+    const [payer, payee] = await Promise.all(people.slice(-2).map((user) => logInAs(url, user)));
+    const before = await payee.balance();
+    let payments = 0;
+    return async () => {
+        assert.equal((await payer.settle(payee, '1', `payment-${++payments}`)).state, 'done');
+        await until('the payee has each payment once', async () => await payee.balance() === before + payments);
+    };
+}
+
+/** Each scenario registers its steps. */
+const SCENARIOS = {
+    disasters({ account, operations, children }) {
+        step('the first deployment creates a closed cluster with a generated token', async () => {
+            await operations.create();
+            assert.deepEqual(await operations.warnings(), []);
+            const token = await account.readSecret(account.names.Token);
+            const { Environment } = await account.cloud.aws('lambda', 'get-function-configuration', '--function-name', account.names.Function);
+            assert.ok(token.length >= 32 && !JSON.stringify(Environment).includes(token));
+        });
+        step("the stop event matches the template's rule", async () => {
+            const { EventPattern } = await account.cloud.json('events', 'AWSEvents.DescribeRule', { Name: account.names.StopRule });
+            const event = { id: '1', account: '000000000000', region: 'us-east-1', time: '2026-01-01T00:00:00Z',
+                ...account.stopEvent({ ...account.ecs.tasks[0], stoppedAt: 0 }) };
+            const { Result } = await account.cloud.json('events', 'AWSEvents.TestEventPattern', { EventPattern, Event: JSON.stringify(event) });
+            assert.equal(Result, true, EventPattern);
+        });
+        step('a healthy stack rejects a restore and a recovery', () => operations.rejectNeedlessRequests());
+        step('the same command again changes nothing', () => operations.repeatCreation());
+        step('the join token is rotated', () => operations.rotateToken());
+        step('a survivor outlives two hours without a majority, and the ledger continues', () => operations.loseMajority());
+        step('after the loss of all tasks, the waiting tasks restore in place and the wallet keeps paying', async () => {
+            const pay = await startWallet(account, children);
+            await pay();
+            await operations.payer.progress();  // The archive then has the wallet's payment too.
+            await operations.loseAllTasks();
+            await pay();
+        });
+        step('the stack is deleted and keeps its archive', () => operations.delete());
+    },
+
+    upgrades({ operations }) {
+        step('the first deployment', () => operations.create());
+        step('an upgrade replaces every task', () => operations.upgrade());
+        step('an image that exits is rolled back', () => operations.upgradeToBrokenImage(false));
+        step('an image that never becomes healthy is rolled back', () => operations.upgradeToBrokenImage(true));
+        step('the cluster grows to five nodes', () => operations.scale(5));
+        step('the cluster shrinks to three nodes', () => operations.scale(3));
+    },
+
+    sizes({ operations }) {
+        step('the first deployment', () => operations.create());
+        for (const nodes of [1, 2]) {
+            step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
+            step(`${nodes} nodes are upgraded`, () => operations.upgrade());
+        }
+        for (const nodes of [9, 4, 3]) step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
+    },
+
+    outages({ operations }) {
+        step('the first deployment', () => operations.create());
+        step('a zone is lost and returns', () => operations.loseZone());
+        step('a zone is lost again', () => operations.loseZone());
+        step('S3 is unavailable, and the tasks report the lag', () => operations.loseS3());
+        step('new tasks write the archive without EventBridge', () => operations.loseEventBridge());
+        step('the archive is restored if the survivor is behind it', async () => {
+            assert.equal(await operations.loseMajority({ behind: true }), 'restored');
+        });
+        step('a new stack continues the archive of a deleted one', async () => operations.createFromArchive(await operations.delete()));
+    },
+
+    goquorum({ account, operations }) {
+        step('a new stack starts from the archive of a GoQuorum chain', async () => {
+            const chain = join(TEST_DATA, 'quorum24-chain-a');
+            const blocks = loadBlocks(join(chain, 'chain.rlp.gz'));
+            const source = new QuorumSource(blocks);
+            await source.listen();
+            await account.shell(`aws s3 mb s3://imported; aws s3 rm s3://$FILES/genesis.json
+                otento archive --once --from ${source.url} --genesis ${chain}/genesis.json --to s3://imported/ledger`);
+            await source.down();
+            operations.payer.chainId = JSON.parse(readFileSync(join(chain, 'genesis.json'))).config.chainId;
+            await operations.createFromArchive('imported');
+            const { number, hash } = blockObject(blocks.at(-1));
+            assert.equal((await call(account.balancer.url, 'eth_getBlockByNumber', [number, false])).hash, hash);
+        });
+    },
+
+    // The image stands for release ec390ea in what the template can notice: it has no `health` and ignores the new variables.
+    ec390ea({ account, operations }) {
+        let before;
+        step("a stack is created from that release's template", async () => {
+            operations.addImage('old', '[ "$1" = task ] || exit 2; unset OTENTO_CONTROL OTENTO_SERVICE OTENTO_TOKEN_SECRET\n'
+                + `exec ${account.programs}/otento-fleet "$@"`);
+            account.useTemplate(join(ROOT, 'tests/e2e/aws/template-ec390ea.yaml'));
+            await account.shell(`aws cloudformation deploy --stack-name ledger --template-file deploy/aws/template.yaml \\
+                --capabilities CAPABILITY_IAM --parameter-overrides Vpc=$VPC Subnets=$SUBNETS BalancerSubnets=$SUBNETS \\
+                ClientRange=10.0.0.0/8 Image=$REGISTRY/otento:old Files=$FILES JoinToken=any-long-secret-of-this-test`);
+            operations.payer.start();
+            await operations.settle({ explain: false });
+            before = account.names;
+        });
+        step('it updates to the new template with its old image, and keeps its resources', async () => {
+            account.useTemplate(TEMPLATE);
+            await operations.upgrade('old', { explain: false });
+            assert.deepEqual(Object.keys(before).filter((name) => before[name] !== account.names[name]), ['Task']);
+        });
+        step('it upgrades, and warns about its old parameter values', async () => {
+            await operations.upgrade();
+            assert.match((await operations.warnings()).join('\n'), /ClientRange[^]*JoinToken/);
+        });
+        step('it changes to a generated token and closed access', async () => {
+            await operations.rotateToken('JoinToken= ClientRange=');
+            assert.deepEqual(await operations.warnings(), []);
+        });
+    },
+
+    acceptance({ account }) {
+        step('the acceptance script passes', async () => {
+            account.stack = 'otento-acceptance';
+            const output = await account.shell(manual('deploy-on-aws', 'Test your account'),
+                { ENDPOINT: account.balancer.url, CLIENT_RANGE: '10.0.1.5/32' });
+            assert.match(output, /20 transactions are confirmed[^]*The acceptance test passed/);
+        });
+    },
+};
+
+function randomSequence({ operations }) {
+    step('the first deployment', () => operations.create());
+    for (let event = 1; event <= options.events; event++) step(`random event ${event}`, () => operations.randomEvent());
+    step('the stack is deleted', () => operations.delete());
+}
+
+function runScenario(title, seed, scenario) {
+    return suite(`operations on AWS: ${title}`, async () => {
+        // The scheduler has its own generator, so that its timing does not change the sequence of events.
+        const account = await Account.start({ otento: options.otento, random: random(seed + 1) });
+        const operations = new Operations(account, random(seed));
+        const children = [];
+        onFailure(() => account.describe());
+        teardown(async (failed) => {
+            for (const child of children) child.kill('SIGKILL');
+            account.close();
+            await operations.payer.stop();
+            if (failed) console.error(`kept ${account.dir}`);
+            else removeFolder(account.dir);
+        });
+        await account.prepare();
+        await operations.upload();
+        scenario({ account, operations, children });
+    });
+}
+
+if (options.seeds) {
+    const [first, last = first] = options.seeds.split('-').map(Number);
+    check(Number.isInteger(first) && last >= first, '--seeds is a number or a range such as 1-50');
+    for (let seed = first; seed <= last; seed++) await runScenario(`seed ${seed}`, seed, randomSequence);
+} else {
+    for (const name of options.scenarios === 'all' ? Object.keys(SCENARIOS) : options.scenarios.split(',')) {
+        check(name in SCENARIOS, `${name} is one of the scenarios ${Object.keys(SCENARIOS).join(', ')}`);
+        await runScenario(name, 1, SCENARIOS[name]);
+    }
+}
