@@ -64,11 +64,26 @@ const SCENARIOS = {
         step('the stack is deleted and keeps its archive', () => operations.delete());
     },
 
-    upgrades({ operations }) {
+    upgrades({ account, operations }) {
+        step('a creation with a broken Lambda package is rolled back before any task starts', async () => {
+            await account.shell(`printf '#!/bin/sh\\nexit 1\\n' > bootstrap; chmod +x bootstrap
+                cmake -E tar cf broken.zip --format=zip bootstrap; aws s3 cp broken.zip s3://$FILES/otento-fleet.zip`);
+            assert.notEqual((await account.tryShell(manual('deploy-on-aws', 'Create the cluster'))).code, 0);
+            const events = await account.cloud.query('cloudformation', 'DescribeStackEvents', { StackName: 'ledger' });
+            assert.match(events, /function does not run/);
+            assert.match(events, /ROLLBACK_COMPLETE/);
+            assert.doesNotMatch(events, /AWS::ECS::Service/);
+            await account.shell(manual('operate-on-aws', 'Delete the stacks'));
+            await operations.upload();
+        });
         step('the first deployment', () => operations.create());
         step('an upgrade replaces every task', () => operations.upgrade());
         step('an image that exits is rolled back', () => operations.upgradeToBrokenImage(false));
         step('an image that never becomes healthy is rolled back', () => operations.upgradeToBrokenImage(true));
+        step('node flags reach the nodes', async () => {
+            await operations.rotateToken('"NodeFlags=--identity acme"');
+            assert.match(await call(account.balancer.url, 'web3_clientVersion'), /acme/);
+        });
         step('the cluster grows to five nodes', () => operations.scale(5));
         step('the cluster shrinks to three nodes', () => operations.scale(3));
     },
@@ -92,6 +107,12 @@ const SCENARIOS = {
             assert.equal(await operations.loseMajority({ behind: true }), 'restored');
         });
         step('a new stack continues the archive of a deleted one', async () => operations.createFromArchive(await operations.delete()));
+    },
+
+    stops({ operations }) {
+        step('the first deployment', () => operations.create());
+        step('all tasks are stopped at once', () => operations.stopAllTasks(false));
+        step('all tasks are lost while their successors are joining', () => operations.stopAllTasks(true));
     },
 
     goquorum({ account, operations }) {

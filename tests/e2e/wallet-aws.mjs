@@ -186,22 +186,6 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         check(refusals.some((one) => /invalid identity provider token/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
     });
 
-    step('a second stack uses retained keys and users, and its status function reads the backlog', async () => {
-        const { IdToken } = await logIn('daichi@example.com', names.Client);
-        const { ARN } = await cloud.json('secretsmanager', 'secretsmanager.CreateSecret', { Name: 'status', SecretString: IdToken });
-        const second = await deploy('second', { ExistingTreasuryKey: names.OfficeKey, ExistingMasterKey: names.MasterKey,
-            ExistingUserPool: names.People, StatusToken: ARN });
-        check(!second.OfficeKey && !second.MasterKey && !second.People, 'the second stack creates no keys and no user pool');
-        const [[before], [after]] = await Promise.all([names, second].map(containersOf));
-        for (const flag of ['--treasury-key', '--master-key', '--issuer', '--admins']) {
-            const valueIn = ({ command }) => command[command.indexOf(flag) + 1];
-            check(valueIn(before) === valueIn(after), `${flag} is ${valueIn(after)}, and was ${valueIn(before)}`);
-        }
-        const response = await fetch(`${cloud.url}/2015-03-31/functions/${second.StatusFunction}/invocations`, { method: 'POST', body: '{}' });
-        const report = await response.json();
-        check(report.oldestPaymentSeconds === 0, JSON.stringify(report));
-    });
-
     let code;
     step('the resolver forwards query arguments', async () => {
         // The emulator omits query arguments, although AppSync is documented to send them. So the resolver is called
@@ -221,5 +205,31 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         const missing = calls.filter((one) => !code.includes(`'${one}'`));
         check(missing.every((one) => /login|logout|live|history\.csv|tokens|POST \/api\/chat$/.test(one)),
             `GraphQL has every call: ${missing}`);
+    });
+
+    step('a new stack uses the keys and users of a deleted one, and its status function reads the backlog', async () => {
+        const { IdToken } = await logIn('daichi@example.com', names.Client);
+        const { ARN } = await cloud.json('secretsmanager', 'secretsmanager.CreateSecret', { Name: 'status', SecretString: IdToken });
+        const [before] = await containersOf(names);
+        await cloud.query('cloudformation', 'DeleteStack', { StackName: 'coin' });
+        await until('the stack is deleted', async () =>
+            /does not exist|DELETE_COMPLETE/.test(await cloud.query('cloudformation', 'DescribeStacks', { StackName: 'coin' })));
+        const { Users } = await cognito('ListUsersInGroup', { UserPoolId: names.People, GroupName: 'coin-office' });
+        check(Users.length === 1, 'the administrator is still in the group');
+        for (const KeyId of [names.OfficeKey, names.MasterKey]) {
+            const { KeyMetadata } = await cloud.json('kms', 'TrentService.DescribeKey', { KeyId });
+            check(KeyMetadata.KeyState === 'Enabled', `the key ${KeyId} is kept`);
+        }
+        const second = await deploy('second', { ExistingTreasuryKey: names.OfficeKey, ExistingMasterKey: names.MasterKey,
+            ExistingUserPool: names.People, StatusToken: ARN });
+        check(!second.OfficeKey && !second.MasterKey && !second.People, 'the second stack creates no keys and no user pool');
+        const [after] = await containersOf(second);
+        for (const flag of ['--treasury-key', '--master-key', '--issuer', '--admins']) {
+            const valueIn = ({ command }) => command[command.indexOf(flag) + 1];
+            check(valueIn(before) === valueIn(after), `${flag} is ${valueIn(after)}, and was ${valueIn(before)}`);
+        }
+        const response = await fetch(`${cloud.url}/2015-03-31/functions/${second.StatusFunction}/invocations`, { method: 'POST', body: '{}' });
+        const report = await response.json();
+        check(report.oldestPaymentSeconds === 0, JSON.stringify(report));
     });
 });

@@ -87,12 +87,12 @@ Diagnosis diagnose_survivors(const StackFacts& facts, const std::vector<Reporter
                     "stop the tasks: they hold the chain, and nothing is lost."};
     }
     // Only `otento recover` can tell whether the Raft log has the blocks that the chain lacks.
-    if (facts.archive && facts.archive->number > best.report->head &&
+    if (facts.archive && facts.archive->number >= best.report->head &&
         !best.report->problem.empty()) {
         Diagnosis out{
             .state = StackState::survivors_behind,
-            .summary = fmt::format("A majority is lost. The archive has block {}, but the "
-                                   "survivors have only block {}.",
+            .summary = fmt::format("The recovery failed. The archive has block {}, and the "
+                                   "survivors have block {}.",
                                    facts.archive->number, best.report->head),
             .advice = "Stop the survivors and restore the archive."};
         for (const Reporter& member : members) {
@@ -127,9 +127,13 @@ Diagnosis diagnose_outage(const StackFacts& facts, const std::vector<Reporter>& 
     std::vector<Reporter> members;
     std::ranges::copy_if(reporters, std::back_inserter(members),
                          [](const Reporter& one) { return one.report->raft_id != 0; });
-    const bool members_settled =
-        count_in(members, Phase::no_leader) == members.size() &&
-        std::ranges::none_of(members, [](const Reporter& one) { return one.task->leaving; });
+    // A task that was admitted but never knew a leader exits soon, unless it has unarchived blocks.
+    const auto is_ending = [&facts](const Reporter& one) {
+        return one.task->leaving || (one.report->voters == 0 && facts.archive &&
+                                     facts.archive->number >= one.report->head);
+    };
+    const bool members_settled = count_in(members, Phase::no_leader) == members.size() &&
+                                 std::ranges::none_of(members, is_ending);
     if (reporters.empty() || !members_settled || count_in(reporters, Phase::starting) != 0 ||
         (members.empty() && !facts.archive)) {
         return {.state = StackState::starting,

@@ -34,7 +34,7 @@ enum class StackState : uint8_t {
     unknown,           ///< No node is known to serve, and a task does not report.
     no_leader,         ///< A majority of the voters runs, but has no leader.
     majority_lost,     ///< Members survive, but they are a minority.
-    survivors_behind,  ///< Only a minority survives, and the archive has more blocks than they do.
+    survivors_behind,  ///< A recovery has failed, and the archive has all of the survivors' blocks.
     all_lost,          ///< No member runs, and the archive has the ledger.
     restoring,         ///< The tasks are carrying out a restore or recovery.
 };

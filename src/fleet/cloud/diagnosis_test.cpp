@@ -41,6 +41,7 @@ TEST(Diagnosis, offers_no_command_while_a_majority_may_still_run) {
         {facts_of({cut_off, std::nullopt, WAITING_REPORT}), StackState::unknown},
         {facts_of({WAITING_REPORT, std::nullopt}), StackState::unknown},
         {facts_of({cut_off, voter_report(Phase::syncing)}), StackState::starting},
+        {facts_of({voter_report(Phase::no_leader, 10, 0), WAITING_REPORT}), StackState::starting},
         {facts_of({}), StackState::starting}};
     for (const auto& [facts, state] : cases) {
         EXPECT_EQ(diagnose(facts).state, state);

@@ -27,6 +27,7 @@ constexpr uint64_t WAITING_POLL_S = 3;  // For peers and requests, while the nod
 constexpr uint64_t READY_POLL_S = 10;
 constexpr uint64_t RETRY_S = 15;
 constexpr uint64_t NO_LEADER_AFTER_S = 5;  // An election takes less than a second.
+constexpr uint64_t STRANDED_AFTER_S = 30;
 constexpr uint32_t PROTECTION_MINUTES = 15;
 constexpr uint64_t PROTECTION_RENEWAL_S = 120;
 constexpr int RESTORE_TRIES_MAX = 3;
@@ -142,6 +143,7 @@ class NodeTask {
         auto line = cloud::node_command_line(settings, identity_, flags_);
         line[0] = sibling_node_program();
         TRY(node_, machine::start_attached(line));
+        member_seen_s_ = now_s();
         return {};
     }
 
@@ -199,6 +201,9 @@ class NodeTask {
         }
         if (report_.raft_id == 0 || status_.view.leader != 0) {
             leader_seen_s_ = now_s();
+        }
+        if (report_.raft_id == 0) {
+            member_seen_s_ = now_s();
         }
         if (status_.ready && report_.raft_id != 0) {
             on_ready();
@@ -268,7 +273,13 @@ class NodeTask {
         }
         std::erase_if(*peers, [&](const auto& entry) { return entry.task == identity_.id(); });
         const PeerSurvey survey = aws_.survey(*peers, presented_token_);
-        if (survey.token.empty()) {
+        if (!survey.token.empty()) {
+            member_seen_s_ = now_s();
+        } else if (is_stranded()) {
+            return Err(std::string(
+                "the cluster stopped before this node had joined it, and the archive has all of "
+                "this node's blocks; exiting so that ECS starts an empty task"));
+        } else {
             // The registry also lists members that run but cannot be reached.
             const auto is_member = [](const reconcile::Entry& entry) { return entry.raft_id != 0; };
             return follow_request(survey.member_found || std::ranges::any_of(*peers, is_member));
@@ -280,6 +291,17 @@ class NodeTask {
         presented_token_ = survey.token;
         kill_child(node_);
         return start_node();
+    }
+
+    /// Returns true if the node was admitted but never became ready, and holds nothing that the
+    /// archive lacks. It would count as a survivor and so prevent a restore.
+    [[nodiscard]] bool is_stranded() const {
+        if (was_ready_ || report_.raft_id == 0 || report_.voters != 0 ||
+            settings_.archive.empty() || now_s() - member_seen_s_ < STRANDED_AFTER_S) {
+            return false;
+        }
+        const auto archive = query_archive_head(settings_.archive);
+        return archive && *archive && (*archive)->number >= report_.head;
     }
 
     /// Deletes the operator's request after an outage, so that it cannot apply to the next one.
@@ -399,6 +421,26 @@ class NodeTask {
         return start_node();
     }
 
+    /// Returns a client for a voter, because a learner may not change the membership.
+    [[nodiscard]] cluster_client::ClusterClient voter_client() const {
+        cluster_client::ClusterClient out;
+        if (report_.voter) {
+            out.set_nodes({datadir_});
+            return out;
+        }
+        std::vector<std::string> urls;
+        for (const reconcile::Member& member : status_.view.members) {
+            if (member.voter) {
+                urls.push_back(fmt::format("http://{}:{}", member.p2p_address.host,
+                                           settings_.fleet.operator_port));
+            }
+        }
+        out.set_nodes(std::move(urls));
+        out.set_bearers({cloud::operator_bearer(presented_token_, aws_.clock()),
+                         cloud::operator_bearer(settings_.fleet.token, aws_.clock())});
+        return out;
+    }
+
     /// Adapts the cluster to a service of fewer than three tasks, or back to a larger one. The
     /// autopilot would otherwise keep waiting for three voters, and promote spares only in pairs.
     void align_voters() {
@@ -406,8 +448,7 @@ class NodeTask {
         if (!desired || *desired == 0) {
             return;
         }
-        cluster_client::ClusterClient cluster;
-        cluster.set_nodes({datadir_});
+        cluster_client::ClusterClient cluster = voter_client();
         const uint64_t wanted = std::min(*desired, cloud::VOTERS_MIN);
         // A higher minimum that the operator has set stays, unless the service is too small for it.
         const bool differs = status_.voters_min < wanted || status_.voters_min > *desired;
@@ -545,6 +586,8 @@ class NodeTask {
 
     // Times on the monotonic clock, in seconds.
     uint64_t leader_seen_s_ = 0;
+    uint64_t member_seen_s_ =
+        0;  ///< When another member was last ready, or this node was admitted.
     uint64_t next_poll_s_ = 0;
     uint64_t next_archiver_s_ = 0;
     uint64_t next_event_s_ = 0;

@@ -204,6 +204,28 @@ export class Operations {
         assert.deepEqual([this.#ids(), this.ecs.settings.revision], [ids, revision], 'the waiting tasks restored in place');
     }
 
+    /**
+     * Stops all tasks at once. New tasks may join while those leave, so the operator does whatever `explain` says.
+     * With `interrupt`, the old tasks are lost as soon as they have admitted a new one.
+     */
+    async stopAllTasks(interrupt = this.random() < 0.5) {
+        await this.payer.stop();
+        await this.archived();
+        const tasks = this.ecs.running();
+        tasks.forEach((task) => this.ecs.stop(task, 'operator'));
+        const hasAdmitted = () => this.ecs.running().some((task) => !tasks.includes(task) && /now has raft ID/.test(this.ecs.logOf(task)));
+        await until('the tasks have stopped', () => (interrupt && hasAdmitted()) || tasks.every((task) => task.stoppedAt !== undefined),
+            WAIT_SECONDS);
+        tasks.forEach((task) => this.ecs.kill(task));
+        await until('the stack is healthy', async () => {
+            const { state, commands } = await this.account.explain();
+            await (commands.length > 0 ? this.account.tryShell(commands.join('\n')) : sleep(2000));
+            return state === 'healthy';
+        }, WAIT_SECONDS);
+        this.payer.start();
+        await this.settle();
+    }
+
     /** Replaces every task while no task can publish events, so that only such tasks can write the archive. */
     async loseEventBridge() {
         this.account.events.available = false;
@@ -250,7 +272,7 @@ export class Operations {
     /** Runs one of the events, chosen at random. */
     async randomEvent() {
         const name = this.#pick(['repeatCreation', 'upgrade', 'upgradeToBrokenImage', 'rotateToken', 'scale', 'loseZone',
-            'loseMajority', 'loseAllTasks', 'loseEventBridge', 'loseS3']);
+            'loseMajority', 'loseAllTasks', 'stopAllTasks', 'loseEventBridge', 'loseS3']);
         console.log(`event: ${name}`);
         await this[name]();
     }

@@ -18,6 +18,8 @@
 
 const FORGOTTEN_AFTER_SECONDS = 3600;
 
+const isHealthy = (task) => task.health === 'HEALTHY';
+
 /** Returns whether the API still lists the task. It lists a stopped task for at least an hour [describe]. */
 export const isListed = (task, now) => task.stoppedAt === undefined || now - task.stoppedAt <= FORGOTTEN_AFTER_SECONDS;
 
@@ -40,8 +42,6 @@ export function isSteady(service, tasks) {
     const live = tasks.filter(isLive);
     return live.length === service.desired && live.every((task) => isHealthy(task) && task.revision === service.revision);
 }
-
-const isHealthy = (task) => task.health === 'HEALTHY';
 
 class Decision {
     constructor(service, tasks, now, random) {

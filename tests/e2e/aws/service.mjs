@@ -124,7 +124,10 @@ export class Service {
     }
 
     async #act({ start, stop, reason }) {
-        if (start) return this.#start(start);
+        if (start) {
+            await this.#start(start);
+            return;
+        }
         const task = this.tasks.find(({ id }) => id === stop);
         this.stop(task, reason);
         if (reason === 'unhealthy') this.#countFailure(task);
@@ -185,6 +188,9 @@ export class Service {
                 return { failures: [], tasks: named.map((task) => this.describe(task)) };
             case 'DescribeServices':
                 return { failures: [], services: [{ desiredCount: this.settings.desired }] };
+            case 'UpdateService':
+                this.settings.desired = input.desiredCount;
+                return { service: { desiredCount: input.desiredCount } };
             case 'StopTask':
                 named.forEach((task) => this.stop(task, 'operator'));
                 return named[0] && { task: this.describe(named[0]) };
