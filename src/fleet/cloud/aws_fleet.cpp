@@ -111,12 +111,15 @@ Outcome AwsFleet::step() {
 }
 
 std::optional<std::vector<reconcile::Member>> AwsFleet::read_members(
-    const std::vector<reconcile::Task>& tasks, const std::vector<std::string>& tokens) {
+    std::vector<reconcile::Task>& tasks, const std::vector<std::string>& tokens) {
+    const auto operator_url = [this](const reconcile::Task& task) {
+        return fmt::format("http://{}:{}", task.p2p_address.host,
+                           settings_.tasks.fleet.operator_port);
+    };
     std::vector<std::string> urls;
     for (const reconcile::Task& task : tasks) {
         if (!task.ended) {
-            urls.push_back(fmt::format("http://{}:{}", task.p2p_address.host,
-                                       settings_.tasks.fleet.operator_port));
+            urls.push_back(operator_url(task));
         }
     }
     cluster_.set_nodes(std::move(urls));
@@ -127,6 +130,11 @@ std::optional<std::vector<reconcile::Member>> AwsFleet::read_members(
     }
     cluster_.set_bearers(std::move(bearers));
     auto view = cluster_.poll();
+    for (reconcile::Task& task : tasks) {
+        const auto found = cluster_.responses().find(operator_url(task));
+        task.unjoined =
+            found != cluster_.responses().end() && found->second && found->second->raft_id == 0;
+    }
     return view ? std::optional(std::move(view->members)) : std::nullopt;
 }
 

@@ -51,9 +51,10 @@ class AwsFleet {
     [[nodiscard]] Outcome step();
 
   private:
-    /// Returns the cluster's members, or nothing if no node of `tasks` knows a leader.
+    /// Returns the cluster's members, or nothing if no node of `tasks` knows a leader. Marks the
+    /// tasks whose nodes have not joined.
     [[nodiscard]] std::optional<std::vector<reconcile::Member>> read_members(
-        const std::vector<reconcile::Task>& tasks, const std::vector<std::string>& tokens);
+        std::vector<reconcile::Task>& tasks, const std::vector<std::string>& tokens);
     /// Takes the next step. `read_error` describes a service that could not be read, if any.
     [[nodiscard]] Outcome advance(const reconcile::Observation& observed,
                                   const std::string& read_error);

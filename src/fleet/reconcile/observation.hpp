@@ -29,8 +29,9 @@ struct Task {
     uint64_t started_ms = 0;
     /// True if the task is about to stop or restart, and should receive no new requests.
     bool leaving = false;
-    bool ended = false;  ///< True if the task has stopped permanently and its disk is lost.
-    std::string zone{};  ///< The task's Availability Zone. Empty if the fleet has no zones.
+    bool ended = false;     ///< True if the task has stopped permanently and its disk is lost.
+    std::string zone{};     ///< The task's Availability Zone. Empty if the fleet has no zones.
+    bool unjoined = false;  ///< True if the task's node has responded that it has no Raft ID.
     friend bool operator==(const Task&, const Task&) = default;
 };
 

@@ -203,7 +203,9 @@ class Planner {
         for (const Task& task : live_tasks_) {
             const auto known = std::ranges::find(*observed_.registry, task.id, &Entry::task);
             const bool is_known = known != observed_.registry->end();
-            if (is_known && !observed_.members) {
+            // A cluster may admit a node and end before that node learns of it. The entry would
+            // then name a surviving member for ever, and prevent a restore.
+            if (is_known && !observed_.members && !task.unjoined) {
                 continue;
             }
             const Member* member = member_of(task);

@@ -147,6 +147,14 @@ TEST(Reconcile, removes_ended_nodes_from_the_registry_before_a_new_bootstrap) {
     EXPECT_EQ(next_step(observed).action, Action(RemoveEntry{"t3"})) << "it never was a member";
 }
 
+TEST(Reconcile, corrects_the_entry_of_a_node_that_never_learned_of_its_admission) {
+    Observation observed = agreement();
+    observed.members.reset();
+    observed.tasks->back().unjoined = true;
+    EXPECT_EQ(next_step(observed).action,
+              Action(PutEntry{{.task = "t3", .p2p_address = task(3).p2p_address}}));
+}
+
 TEST(Reconcile, changes_nothing_that_depends_on_missing_data) {
     Observation observed = agreement();
     observed.tasks.reset();
