@@ -47,6 +47,9 @@ Result<void, std::string> run_fleet_command(std::string_view name, const FleetOp
            : name == "balance" ? run_balancer(options)
            : name == "token"   ? print_operator_token(options)
            : name == "health"  ? check_health(options.arguments.at(0))
+           : name == "explain" ? explain_stack(options)
+           : name == "restore" ? restore_stack(options)
+           : name == "recover" ? recover_stack(options)
            : name == "lambda"  ? run_lambda(options.stop)
            : name == "task"    ? run_task(options.arguments, options.stop)
                                : show_status(options);

@@ -28,14 +28,20 @@ constexpr cli::Command COMMANDS[] = {
     {"balance", "", "HOST:PORT…",
      "Run HAProxy as a load balancer for nodes on other machines; it sends clients only to nodes "
      "that are in sync"},
+    {"explain", "", "STACK",
+     "Show the state of a CloudFormation stack on AWS, and what the operator should do next"},
+    {"restore", "", "STACK",
+     "Make the waiting tasks of a stack on AWS restore the archive, after all members are lost"},
+    {"recover", "", "STACK",
+     "Make a surviving task of a stack on AWS continue the ledger, after a majority is lost"},
     {"lambda", "", "",
      "Run as the Lambda function of a fleet on AWS; each event applies one reconciliation step"},
     {"task", "", "[-- [NODE-FLAGS…]]",
      "Run one node as an ECS task and publish its state to EventBridge; use as the container's "
      "entry point"},
     {"health", "", "DATADIR",
-     "Exit with code 0 if the node is ready and has fetched all old blocks; use as the container's "
-     "health check"},
+     "Exit with code 0 if the node is ready and has all old blocks, or holds a chain that the "
+     "cluster needs; use as the container's health check"},
     {"host", "", "",
      "Run the host process, which supervises the nodes, in the foreground for a service manager; "
      "'up' starts it in the background"},
@@ -110,7 +116,8 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
         {.names = {"wait"},
          .value = {toggle, options.wait},
          .help = "Wait until the change is complete and every node serves clients",
-         .commands = {"add", "drain", "replace", "restart", "upgrade"}},
+         .commands = {"add", "drain", "replace", "restart", "upgrade", "explain", "restore",
+                      "recover"}},
         {.names = {"watch"},
          .value = {toggle, options.watch},
          .help = "Refresh the status every second",

@@ -1,6 +1,8 @@
 // Feeds arbitrary bytes to the fleet's parsers: HAProxy's statistics, a node's responses, the
 // fleet's own files, and responses of ECS and the load balancer.
+#include <fleet/cloud/control.hpp>
 #include <fleet/cloud/node_task.hpp>
+#include <fleet/cloud/stack.hpp>
 #include <fleet/cloud/target_group.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/haproxy/haproxy.hpp>
@@ -21,5 +23,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
         ASSERT(!identity->host.empty());
     }
     static_cast<void>(cloud::read_target_health(bytes_of(text)));
+    static_cast<void>(cloud::read_stack(bytes_of(text)));
+    static_cast<void>(cloud::read_archive_head(text));
+    static_cast<void>(cloud::read_request(text));
+    static_cast<void>(cloud::read_report(text));
     return 0;
 }
