@@ -220,11 +220,7 @@ Resources:
       HealthCheckTimeoutSeconds: 2
       HealthyThresholdCount: 2
       UnhealthyThresholdCount: 2
-      # A filter exists on one node only. A client that keeps cookies stays with that node.
-      TargetGroupAttributes:
-        - { Key: deregistration_delay.timeout_seconds, Value: "30" }
-        - { Key: stickiness.enabled, Value: "true" }
-        - { Key: stickiness.type, Value: lb_cookie }
+      TargetGroupAttributes: [{ Key: deregistration_delay.timeout_seconds, Value: "30" }]
   Listener:
     Type: AWS::ElasticLoadBalancingV2::Listener
     Properties:

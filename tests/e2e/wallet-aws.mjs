@@ -37,7 +37,8 @@ async function deploy(stack = 'coin', parameters = {}) {
     return cloud.deploy(stack, template,
         { Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, Image: 'otento-wallet',
         Ledger: 'http://ledger.example:8545', Domain: 'coin.example',
-            Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: `company-${stack}`, ...parameters });
+            Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: `company-${stack}`,
+            LoginSecurity: 'strict', ProtectDatabase: 'false', ...parameters });
 }
 
 await suite("the wallet's AWS deployment on an emulator", async () => {
@@ -65,7 +66,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     const containersOf = async ({ Task }) => (await cloud.json('ecs', 'AmazonEC2ContainerServiceV20141113.DescribeTaskDefinition',
         { taskDefinition: Task })).taskDefinition.containerDefinitions;
     const cognito = (operation, input) => cloud.json('cognito-idp', `AWSCognitoIdentityProviderService.${operation}`, input);
-    step('the defaults require MFA, protect email addresses and verify the database', async () => {
+    step("the manual's parameters require MFA, protect email addresses and verify the database", async () => {
         const { UserPool } = await cognito('DescribeUserPool', { UserPoolId: names.People });
         check(UserPool.MfaConfiguration === 'ON', `MFA is ${UserPool.MfaConfiguration}`);
         const { UserPoolClient } = await cognito('DescribeUserPoolClient', { UserPoolId: names.People, ClientId: names.Client });

@@ -46,7 +46,7 @@ Parameters:
     Description: Number of wallet instances to run
   LoginSecurity:
     Type: String
-    Default: strict
+    Default: relaxed  # CloudFormation also applies a default to existing stacks, which must keep their logins.
     AllowedValues: [strict, relaxed]
     Description: With strict, every user needs an authenticator app, logs in only on the login page and can change only WritableAttributes. With relaxed, none of this applies
   WritableAttributes:
@@ -65,9 +65,9 @@ Parameters:
     Description: URL of the CA certificates that verify the database; if it is empty, the connection is encrypted but not verified
   ProtectDatabase:
     Type: String
-    Default: "false"
+    Default: "true"
     AllowedValues: ["true", "false"]
-    Description: Whether RDS refuses to delete the database. Turn it on after the stack is created, because it blocks rollback and deletion
+    Description: Whether RDS refuses to delete the database. Turn it off while you create or delete the stack, because it blocks rollback and deletion
   ExistingTreasuryKey:
     Type: String
     Default: ""
