@@ -18,6 +18,13 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::INVALID_PROVIDER_TOKEN, 403},
     {payments::ACCOUNT_DISABLED, 403},
     {payments::ACCOUNT_NOT_REGISTERED, 403},
+    {payments::EMAIL_NOT_VERIFIED, 403},
+    {payments::LOGIN_NOT_ALLOWED, 403},
+    {payments::AMBIGUOUS_EMAIL, 409},
+    {payments::MERGE_NOT_ALLOWED, 409},
+    {payments::TOO_MANY_TOKENS, 409},
+    {payments::REQUEST_TOO_LARGE, 413},
+    {payments::RATE_LIMITED, 429},
     {payments::PERMISSION_DENIED, 403},
     {payments::INSUFFICIENT_SCOPE, 403},
     {payments::INVALID_CSRF_TOKEN, 403},
@@ -29,6 +36,8 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::USER_NOT_FOUND, 404},
     {payments::PAYMENT_NOT_FOUND, 404},
     {payments::PROPOSAL_NOT_FOUND, 404},
+    {payments::PAYROLL_NOT_FOUND, 404},
+    {payments::PAYROLL_CHANGED, 409},
     {payments::ROUTE_NOT_FOUND, 404},
     {payments::METHOD_NOT_ALLOWED, 405},
     {payments::IDEMPOTENCY_KEY_REUSED, 409},
@@ -37,6 +46,7 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::ACCOUNT_CONFLICT, 409},
     {payments::DATABASE_ERROR, 503},
     {payments::CHAIN_UNAVAILABLE, 503},
+    {payments::WALLET_OVERLOADED, 503},
     {payments::SIGNER_UNAVAILABLE, 503},
     {payments::WALLET_NOT_INITIALIZED, 503},
     {payments::INTERNAL_ERROR, 503},
@@ -54,6 +64,9 @@ net::HttpResponse error_response(const payments::Error& error) {
     net::HttpResponse response = json(out.end_object().take());
     const auto found = std::ranges::find(ERROR_STATUSES, error.code, &ErrorStatus::code);
     response.status = found == std::end(ERROR_STATUSES) ? 500 : found->status;
+    if (response.status == 429 || response.status == 503) {
+        response.headers.emplace_back("Retry-After", "1");
+    }
     return response;
 }
 

@@ -15,8 +15,8 @@ inline constexpr ErrorCode INVALID_AMOUNT{
     "Send a positive decimal number without thousands separators, such as 1234.50."};
 inline constexpr ErrorCode INVALID_CSV{
     "INVALID_CSV",
-    "The uploaded CSV file cannot be parsed, lacks a column or has an invalid row. No row was "
-    "applied.",
+    "The uploaded CSV file or workbook cannot be read, is ambiguous, lacks a column or has an "
+    "invalid row. No row was applied.",
     "Correct the line that the message names and upload the file again."};
 inline constexpr ErrorCode IDEMPOTENCY_KEY_REQUIRED{
     "IDEMPOTENCY_KEY_REQUIRED", "The Idempotency-Key header is missing or longer than 100 bytes.",
@@ -42,6 +42,31 @@ inline constexpr ErrorCode ACCOUNT_NOT_REGISTERED{
     "to create one.",
     "Log in once on the wallet's web page, or send an OpenID Connect ID token instead of an access "
     "token."};
+inline constexpr ErrorCode EMAIL_NOT_VERIFIED{
+    "EMAIL_NOT_VERIFIED",
+    "An imported account has the user's email address, but the identity provider does not say "
+    "whether the address is verified.",
+    "If users cannot choose their own address at the provider, set --trust-provider-emails."};
+inline constexpr ErrorCode LOGIN_NOT_ALLOWED{
+    "LOGIN_NOT_ALLOWED", "--login-domains or --provisioned-only excludes the user.",
+    "Log in with the company account, or ask an administrator to import it."};
+inline constexpr ErrorCode AMBIGUOUS_EMAIL{"AMBIGUOUS_EMAIL",
+                                           "Several active users have the email address.",
+                                           "Merge or disable the duplicate accounts."};
+inline constexpr ErrorCode MERGE_NOT_ALLOWED{
+    "MERGE_NOT_ALLOWED",
+    "The duplicate is an administrator or was merged into another account, or the account to keep "
+    "is disabled.",
+    "Demote the duplicate, enable the account to keep, or merge in the other direction."};
+inline constexpr ErrorCode TOO_MANY_TOKENS{"TOO_MANY_TOKENS",
+                                           "The user already has 100 API tokens.",
+                                           "Revoke a token that is no longer used."};
+inline constexpr ErrorCode REQUEST_TOO_LARGE{
+    "REQUEST_TOO_LARGE", "The request body is larger than the route allows.",
+    "Send at most 64 KiB. Only the routes below /api/admin/ accept more."};
+inline constexpr ErrorCode RATE_LIMITED{
+    "RATE_LIMITED", "The user has exceeded --rate-limit, or too many requests are waiting.",
+    "Retry after the number of seconds in the Retry-After header."};
 inline constexpr ErrorCode PERMISSION_DENIED{"PERMISSION_DENIED",
                                              "The user's role does not allow the operation.",
                                              "Ask an administrator for the auditor or admin role."};
@@ -64,10 +89,8 @@ inline constexpr ErrorCode SELF_APPROVAL{"SELF_APPROVAL",
                                          "Ask another administrator to approve the proposal."};
 inline constexpr ErrorCode APPROVAL_LIMIT_EXCEEDED{
     "APPROVAL_LIMIT_EXCEEDED",
-    "The total of a payroll file is above the approval limit, which is the most that one "
-    "administrator may mint or burn alone.",
-    "Raise the approval limit, have a second administrator approve the increase, and upload the "
-    "payroll file again."};
+    "Only earlier releases return this code, for a payroll above the approval limit.",
+    "Upgrade otento-wallet, which turns such a payroll into a proposal."};
 inline constexpr ErrorCode SIGNING_POLICY_VIOLATION{
     "SIGNING_POLICY_VIOLATION",
     "The signer rejected the transaction, usually because a daily limit would be exceeded.",
@@ -81,6 +104,11 @@ inline constexpr ErrorCode PAYMENT_NOT_FOUND{
 inline constexpr ErrorCode PROPOSAL_NOT_FOUND{
     "PROPOSAL_NOT_FOUND", "The proposal does not exist, or was already approved or withdrawn.",
     "List the open proposals with /api/admin/proposals."};
+inline constexpr ErrorCode PAYROLL_NOT_FOUND{"PAYROLL_NOT_FOUND", "No payroll batch has this name.",
+                                             "List the batches with /api/admin/payrolls."};
+inline constexpr ErrorCode PAYROLL_CHANGED{
+    "PAYROLL_CHANGED", "The payroll batch has changed since it was previewed or proposed.",
+    "Check the batch's current preview, and confirm it again."};
 inline constexpr ErrorCode ROUTE_NOT_FOUND{"ROUTE_NOT_FOUND",
                                            "The wallet has no route or page at this path.",
                                            "See /openapi.json for the available routes."};
@@ -109,6 +137,10 @@ inline constexpr ErrorCode CHAIN_UNAVAILABLE{
     "The wallet cannot read the coin contract from the blockchain nodes, or has not read the "
     "contract's events yet.",
     "Retry with the same Idempotency-Key. If the error persists, check --nodes and the nodes."};
+inline constexpr ErrorCode WALLET_OVERLOADED{
+    "WALLET_OVERLOADED",
+    "The wallet or the user has too many payments in progress. Nothing was stored.",
+    "Retry with the same Idempotency-Key after the time in the Retry-After header."};
 inline constexpr ErrorCode SIGNER_UNAVAILABLE{
     "SIGNER_UNAVAILABLE", "The signer process or its key device could not create a key or sign.",
     "Retry with the same Idempotency-Key. If the error persists, check the signer and its keys."};

@@ -5,6 +5,8 @@
 #include <wallet/payments/csv_import.hpp>
 #include <wallet/payments/history.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/payments/payroll.hpp>
+#include <wallet/payments/payroll_queue.hpp>
 #include <wallet/payments/rejections.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/sessions.hpp>
@@ -186,7 +188,7 @@ TEST_F(PaymentsTest, matches_imported_users_only_by_verified_email) {
     const std::string impostor = log_in("x", "lee@example.com", false);
     EXPECT_NE(import("lee@example.com"), impostor) << "an unverified address proves nothing";
     log_in("kim", "kim.new@example.com", false);
-    EXPECT_NE(import("kim@example.com"), listed_later) << "the user no longer has this address";
+    EXPECT_EQ(import("kim@example.com"), listed_later) << "an unverified address replaces none";
     EXPECT_NE(import("kim.new@example.com"), listed_later) << "the new address is not verified";
 }
 
@@ -199,7 +201,7 @@ TEST_F(PaymentsTest, finds_users_by_part_of_their_name) {
     EXPECT_FALSE(read_feed(*database, {.before = "x"}, 10));
 }
 
-TEST_F(PaymentsTest, creates_the_tables_of_schema_version_1) {
+TEST_F(PaymentsTest, keeps_the_tables_and_columns_of_schema_version_1) {
     const std::pair<std::string, std::string> expected[] = {
         {"marks", "name value"},
         {"people", "id issuer subject name email role active address sealed_key nonce created_ms"},
@@ -216,14 +218,12 @@ TEST_F(PaymentsTest, creates_the_tables_of_schema_version_1) {
         {"deeds", "id person deed at_ms"},
     };
     ASSERT_TRUE(prepare_tables(*database)) << "running the schema again is harmless";
-    const auto tables = *database->run("SELECT name FROM sqlite_master WHERE type = 'table'");
-    ASSERT_EQ(tables.size(), std::size(expected));
-    for (size_t i = 0; i < tables.size(); ++i) {
-        const auto columns = *database->run(
-            "SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {tables[i].text(0)});
-        EXPECT_EQ(std::pair(tables[i].text(0), columns[0].text(0)), expected[i]);
+    for (const auto& [table, columns] : expected) {
+        const auto found =
+            *database->run("SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {table});
+        EXPECT_EQ(found[0].text(0).substr(0, columns.size()), columns) << table;
     }
-    ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "2"));
+    ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "3"));
     EXPECT_FALSE(prepare_tables(*database));
 }
 
@@ -281,7 +281,8 @@ TEST_F(PaymentsTest, mints_above_the_limit_once_after_a_second_approval) {
     EXPECT_EQ(approve_proposal(as(genki), id).error().code, PROPOSAL_NOT_FOUND);
     EXPECT_EQ(pending_count(), 2u);
     EXPECT_TRUE(list_proposals(*database)->empty());
-    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Aoi");
+    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Genki");
+    EXPECT_EQ(list_audit_events(*database, 10)->front().proposer_name, "Aoi");
 }
 
 TEST_F(PaymentsTest, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
@@ -297,18 +298,20 @@ TEST_F(PaymentsTest, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
 TEST_F(PaymentsTest, pays_a_valid_payroll_once) {
     const User aoi = user("Aoi", Role::admin);
     const User genki = user("Genki", Role::admin);
-    EXPECT_EQ(import_users(as(aoi), "name,email\nJo,jo@x\nKim,kim").error().code, INVALID_CSV);
+    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim"}).error().code, INVALID_CSV);
     EXPECT_TRUE(search_users(*database, "jo@x", true, 10)->empty());
-    EXPECT_EQ(*import_users(as(aoi), "name,email\nJo,jo@x\nKim,kim@x"), 2u);
+    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim@x"})->created, 2u);
 
     const std::string csv = "email,amount\njo@x,1\nkim@x,2";
-    EXPECT_EQ(run_payroll(as(aoi), csv, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
-    EXPECT_EQ(run_payroll(as(aoi, "may"), csv + "\nlee@x,3", "").error().code, INVALID_CSV);
+    EXPECT_EQ(run_payroll(as(aoi), {csv}, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
+    EXPECT_EQ(run_payroll(as(aoi, "may"), {csv + "\nlee@x,3"}, "").error().code, INVALID_CSV);
     EXPECT_EQ(pending_count(), 0u);
-    EXPECT_FALSE(run_payroll(as(aoi, "may"), csv, "")->repeated);
-    EXPECT_TRUE(run_payroll(as(genki, "may"), csv, "")->repeated);
+    EXPECT_FALSE(run_payroll(as(aoi, "may"), {csv}, "")->repeated);
+    EXPECT_TRUE(run_payroll(as(genki, "may"), {csv}, "")->repeated);
     ASSERT_TRUE(set_approval_limit(as(aoi), 299));
-    EXPECT_EQ(run_payroll(as(aoi, "june"), csv, "").error().code, APPROVAL_LIMIT_EXCEEDED);
+    ASSERT_TRUE(run_payroll(as(aoi, "june"), {csv}, ""));
+    EXPECT_EQ(list_proposals(*database)->size(), 1u);
+    ASSERT_TRUE(pay_queued_lines(*database, signer, coin));
     EXPECT_EQ(pending_count(), 2u);
 }
 
@@ -320,7 +323,7 @@ TEST_F(PaymentsTest, links_a_chat_account_only_with_a_valid_code) {
 }
 
 TEST_F(PaymentsTest, takes_the_role_from_the_identity_provider) {
-    const UserProfile access_token{.issuer = "provider", .subject = "jo", .name = "jo"};
+    const UserProfile access_token{.issuer = "provider", .subject = "jo"};
     EXPECT_EQ(sync_provider_user(*database, signer, access_token).error().code,
               ACCOUNT_NOT_REGISTERED);
     const auto jo = sync_provider_user(
@@ -329,7 +332,7 @@ TEST_F(PaymentsTest, takes_the_role_from_the_identity_provider) {
     EXPECT_EQ(update_user(*database, jo->id, {.role = Role::user}).error().code,
               LAST_ADMINISTRATOR);
     ASSERT_TRUE(sync_provider_user(*database, signer, access_token));
-    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::user);
+    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::admin) << "the token has no groups";
     EXPECT_EQ((*find_user(*database, jo->id))->name, "Jo");
 }
 

@@ -1,6 +1,7 @@
 // The `serve` and `signer` subcommands.
 #pragma once
 
+#include <wallet/api/access_state.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/wallet_service/options.hpp>
 
@@ -12,7 +13,7 @@ namespace otento::wallet_service {
 /// value means no limit.
 struct DailyLimits {
     std::string per_user{};  ///< The most that one user may pay and give as bonuses per UTC day.
-    std::string total{};  ///< The most that all payments, bonuses and mints may total per UTC day.
+    std::string total{};     ///< The most that all operations together may move per UTC day.
 };
 
 /// The settings of `otento-wallet serve`.
@@ -36,12 +37,13 @@ struct ServeOptions {
     std::string chat_secret_file{};
     std::string admin_group{};    ///< The identity provider group whose members are administrators.
     std::string auditor_group{};  ///< The identity provider group whose members are auditors.
+    api::AccessSettings access{};
 };
 /// Serves the API and web pages until a stop is requested or the wallet's own signer exits. Call it
 /// before the process starts a second thread, because it may fork the signer.
 [[nodiscard]] Status serve_wallet(const ServeOptions& options, const Environment& environment);
 
-/// The settings of `otento-wallet signer`, which does not read the database.
+/// The settings of `otento-wallet signer`, which does not read the wallet's tables.
 struct SignerOptions {
     Storage storage{};
     std::string socket{};    ///< The path of the Unix socket on which to listen.
@@ -52,6 +54,8 @@ struct SignerOptions {
     std::string treasury_key{};
     unsigned decimals = 2;
     DailyLimits limits{};
+    /// The JSON-RPC URLs of the nodes from which the signer learns that a transaction has failed.
+    std::vector<std::string> nodes{};
 };
 /// Runs a standalone signer until a stop is requested.
 [[nodiscard]] Status run_signer(const SignerOptions& options, const Environment& environment);
