@@ -76,6 +76,8 @@ await suite('payroll batches', async () => {
         const repeated = await genki.post('/api/admin/payroll', { table: wages(emails.map((email) => `${email},2.00`).reverse()) }, 'june');
         assert.deepEqual([repeated.again, repeated.state], [true, 'done']);
         await supplyIs(expected += 2 * emails.length);
+        const { accounts, next } = await until('the audit responds', () => aoi.get('/api/audit'));
+        assert.ok(accounts.length > emails.length && next === '', 'an audit without a limit lists every account');
     });
 
     if (!options.postgres) {

@@ -15,6 +15,10 @@ namespace {
 
 payments::Outcome<payments::AuditPage> read_audit_page(const Request& request) {
     payments::AuditPage out;
+    // A program that does not page expects every account in one response.
+    if (request.value("after").empty() && request.value("limit").empty()) {
+        out.limit = INT32_MAX;
+    }
     if (const std::string after = request.value("after"); !after.empty()) {
         const auto address = fixed_from_hex<20>(after);
         if (!address) {
@@ -103,7 +107,10 @@ void add_balance_audit_routes(std::vector<Route>& out) {
          .access = Access::auditor,
          .description = "Reconcile balances computed from events with the chain",
          .fields = {{"after", "For paging: the field 'next' of the previous page", false},
-                    {"limit", "The most accounts to return, up to 500 (default: 500)", false}},
+                    {"limit",
+                     "The most accounts to return, up to 500. Without 'limit' and 'after', the "
+                     "response has all accounts",
+                     false}},
          .response_description =
              "The coin's total supply, and a page of accounts with each balance as computed from "
              "contract events (field 'counted') and as read from the chain (field 'ledger'). The "

@@ -128,7 +128,7 @@ async function measureHistory(admin, [payer, receiver]) {
     await wallet.serve();
     const payment = { to: receiver.id, amount: '0.01', message: 'Thanks' };
     const reads = ['/api/me', '/api/history', '/api/feed', '/api/status', '/api/users?find=Payer'].map((path) => [payer, path]);
-    for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
+    for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit?limit=500'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
         const times = [];
         for (let i = 0; i < 31; i++) {
             await sleep(body ? 60 : 10);
@@ -175,7 +175,7 @@ try {
 
     await until('the wallet is current', async () => !(await admin.get('/api/status')).behind);
     for (let page = { next: '' }, first = true; first || page.next; first = false) {
-        page = await admin.get(`/api/audit?after=${page.next}`);
+        page = await admin.get(`/api/audit?limit=500&after=${page.next}`);
         if (!page.agrees) throw new Error('wallet balances do not match the chain');
     }
     tell('balances recomputed from events', 'match');
