@@ -17,6 +17,9 @@ if(NOT EXISTS ${known} OR NOT ${known} IS_NEWER_THAN ${program} OR NOT ${known} 
     string(APPEND text "add_test([=[${prefix}${suite}]=] [=[${program}]=] [=[--gtest_filter=${suite}.*]=])
 set_tests_properties([=[${prefix}${suite}]=] PROPERTIES LABELS \"unit;quick\" TIMEOUT ${timeout} SKIP_RETURN_CODE 77)
 ")
+    if(suite STREQUAL "Files/EvmBenchFiles")  # It is by far the longest suite, so it starts first.
+      string(APPEND text "set_tests_properties([=[${prefix}${suite}]=] PROPERTIES COST 100)\n")
+    endif()
   endforeach()
   file(WRITE ${known} "${text}")
 endif()
