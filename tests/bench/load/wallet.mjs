@@ -118,7 +118,7 @@ async function measurePages(payers) {
 }
 
 /** Adds entries of no value between the users to the first block, and times each request that a page makes. */
-async function measureHistory(admin, [payer, receiver]) {
+async function measureHistory(admin, payer, receiver) {
     const perUser = Math.ceil(options.entries / options.people);
     await wallet.stop();
     await wallet.sql(`INSERT INTO entries(block, position, tx, kind, sender, receiver, amount, category, at_ms)
@@ -171,7 +171,7 @@ try {
         paid = true;
         tell('payments meanwhile, at 100 per second', (await meanwhile).summary);
     }
-    if (options.entries) await measureHistory(admin, payers);
+    if (options.entries) await measureHistory(admin, payers[0], payers[1]);
 
     await until('the wallet is current', async () => !(await admin.get('/api/status')).behind);
     for (let page = { next: '' }, first = true; first || page.next; first = false) {
