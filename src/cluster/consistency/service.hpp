@@ -30,6 +30,8 @@ class Service {
     /// Returns the chain for a request that needs nothing else, or null if the request has to wait
     /// with prepare(). It sends no message and does not block.
     [[nodiscard]] virtual std::shared_ptr<const chain::ChainView> current_view() = 0;
+    /// Starts to catch up with the cluster if a read would soon have to wait for that.
+    virtual void expect_read() = 0;
     /// Collects the data for a request, and brings the query's filters in filters() up to date.
     virtual void prepare(Query query, SnapshotDone done) = 0;
 

@@ -16,6 +16,10 @@ void eth_send_raw_transaction(Context& context, const Params& params, Reply repl
         reply(Err(encoded.error()));
         return;
     }
+    // Most clients ask for the receipt next. The lease for that is renewed while they wait.
+    if (consistency::Service* const sessions = context.backend.sessions()) {
+        sessions->expect_read();
+    }
     submit(context.backend, context.options, *std::move(encoded), std::move(reply));
 }
 

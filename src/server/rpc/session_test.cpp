@@ -15,6 +15,7 @@ class FakeSessions final : public consistency::Service {
     FakeSessions(const Backend& backend, const Clock& clock) : backend_(backend), table_(clock) {}
 
     std::shared_ptr<const chain::ChainView> current_view() override { return nullptr; }
+    void expect_read() override {}
     void prepare(consistency::Query query, consistency::SnapshotDone done) override {
         queries.push_back(std::move(query));
         const auto view = backend_.view();

@@ -70,16 +70,25 @@ void ConsistencyHost::on_peer(uint64_t raft_id, bool connected) {
     });
 }
 
+/// Asks for one renewal of the lease that ends at `expires_ns`, once half of it has passed.
+void ConsistencyHost::renew_if_due(uint64_t now_ns, uint64_t expires_ns) {
+    if (now_ns + consistency::LEASE_NS / 2 >= expires_ns && renewed_ns_ != expires_ns &&
+        renewed_ns_.exchange(expires_ns) != expires_ns) {
+        (void)inbox_.try_push([this] { coordinator_.lease().renew(); });
+    }
+}
+
+void ConsistencyHost::expect_read() {
+    renew_if_due(parts_.clock.monotonic_ns(), coordinator_.lease().expires_ns());
+}
+
 std::shared_ptr<const chain::ChainView> ConsistencyHost::current_view() {
     const uint64_t expires_ns = coordinator_.lease().expires_ns();
     const uint64_t now_ns = parts_.clock.monotonic_ns();
     if (now_ns >= expires_ns) {
         return nullptr;
     }
-    if (now_ns + consistency::LEASE_NS / 2 >= expires_ns && renewed_ns_ != expires_ns &&
-        renewed_ns_.exchange(expires_ns) != expires_ns) {
-        (void)inbox_.try_push([this] { coordinator_.lease().renew(); });
-    }
+    renew_if_due(now_ns, expires_ns);
     auto view = parts_.chain.view();
     const uint64_t number = view->head_number();
     return number >= coordinator_.lease().floor() && number <= announced_head() ? view : nullptr;

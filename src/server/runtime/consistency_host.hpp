@@ -37,6 +37,7 @@ class ConsistencyHost final : public consistency::Service, private consistency::
     void on_peer(uint64_t raft_id, bool connected);
 
     [[nodiscard]] std::shared_ptr<const chain::ChainView> current_view() override;
+    void expect_read() override;
     void prepare(consistency::Query query, consistency::SnapshotDone done) override;
     [[nodiscard]] uint64_t announced_head() const override;
     void announce(uint64_t head, std::function<void()> done) override;
@@ -49,6 +50,7 @@ class ConsistencyHost final : public consistency::Service, private consistency::
     using Task = std::function<void()>;
 
     void run();
+    void renew_if_due(uint64_t now_ns, uint64_t expires_ns);
     void resume(const Task& task);
     [[nodiscard]] std::vector<types::RecoveredPtr> recover(
         std::vector<types::EncodedTransaction> copies);
