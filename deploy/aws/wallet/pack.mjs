@@ -15,17 +15,11 @@ const fieldsOf = (type) => {
     const body = new RegExp(`^type ${type} \\{\\n(.*?)^\\}`, 'ms').exec(schema)?.[1] ?? '';
     return [...body.matchAll(/^ {2}(\w+)/gm)].map(([, field]) => ({ type, field }));
 };
-const resolvers = [...fieldsOf('Query'), ...fieldsOf('Mutation')].map(({ type, field }) => `
-  ${type}${field[0].toUpperCase()}${field.slice(1)}:
-    Type: AWS::AppSync::Resolver
-    DependsOn: Schema
-    Properties:
-      ApiId: !GetAtt Api.ApiId
-      TypeName: ${type}
-      FieldName: ${field}
-      DataSourceName: !GetAtt Wallet.Name
-      Runtime: { Name: APPSYNC_JS, RuntimeVersion: 1.0.0 }
-      Code: !FindInMap [Resolver, Code, Text]`).join('');
+// Each resolver takes one line, because CloudFormation accepts only 51,200 bytes without a bucket.
+const resolvers = [...fieldsOf('Query'), ...fieldsOf('Mutation')].map(({ type, field }) =>
+    `\n  ${type}${field[0].toUpperCase()}${field.slice(1)}: {Type: "AWS::AppSync::Resolver", DependsOn: Schema, Properties: {`
+    + `ApiId: !GetAtt Api.ApiId, TypeName: ${type}, FieldName: ${field}, DataSourceName: !GetAtt Wallet.Name, `
+    + 'Runtime: {Name: APPSYNC_JS, RuntimeVersion: 1.0.0}, Code: !FindInMap [Resolver, Code, Text]}}').join('');
 
 process.stdout.write(read('template.yaml')
     .replace('      Text: resolver.js', () => `      Text: |\n${indented(code)}`)
