@@ -60,8 +60,8 @@ Result<std::vector<std::string>, aws::Failure> JoinTokens::list_versions() {
         const std::string_view more = jsonrpc::text_of(response.root(), "NextToken");
         next = more == next ? std::string_view{} : more;
     } while (!next.empty());
-    std::ranges::stable_sort(versions, std::greater{}, [](const SecretVersion& version) {
-        return std::pair(version.current, version.created_s);
+    std::ranges::sort(versions, std::greater{}, [](const SecretVersion& version) {
+        return std::tie(version.current, version.created_s, version.id);
     });
     std::vector<std::string> out;
     for (size_t i = 0; i < std::min(versions.size(), TOKEN_VERSIONS_MAX); ++i) {

@@ -4,6 +4,7 @@
 #include <server/rpc/session_query.hpp>
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <unordered_set>
 
@@ -28,14 +29,18 @@ types::RecoveredPtr decode_pending(const consistency::PendingTransaction& pendin
 /// nonce, and marks those that no nonce gap blocks as executable.
 std::vector<PoolEntry> in_nonce_order(std::vector<PoolEntry> entries,
                                       const chain::ChainView& view) {
-    std::ranges::stable_sort(entries, {}, [](const PoolEntry& entry) {
-        return std::pair(entry.tx->sender, entry.tx->tx.nonce);
+    // Of two transactions with one nonce, the earlier entry stays first.
+    std::vector<size_t> order(entries.size());
+    std::iota(order.begin(), order.end(), size_t{0});
+    std::ranges::sort(order, {}, [&entries](size_t i) {
+        return std::tuple(entries[i].tx->sender, entries[i].tx->tx.nonce, i);
     });
     std::vector<PoolEntry> out;
     std::optional<Address> sender;
     uint64_t unlisted = 0;  // The sender's lowest nonce that may still be listed.
     bool has_gap = false;
-    for (PoolEntry& entry : entries) {
+    for (const size_t i : order) {
+        PoolEntry& entry = entries[i];
         const uint64_t nonce = entry.tx->tx.nonce;
         if (std::exchange(sender, entry.tx->sender) != entry.tx->sender) {
             unlisted = chain::next_nonce(view, *sender).value_or(0);

@@ -162,7 +162,7 @@ Outcome<std::vector<User>> list_demo_users(sql::Database& database) {
             break;
         }
     }
-    std::ranges::stable_sort(out, {}, &User::name);
+    std::ranges::sort(out, {}, [](const User& user) { return std::tie(user.name, user.id); });
     return out;
 }
 

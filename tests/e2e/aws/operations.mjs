@@ -179,7 +179,7 @@ export class Operations {
         assert.ok(this.ecs.tasks.some((task) => task.reason === 'unhealthy'), 'ECS replaced waiting tasks meanwhile');
         await this.state('majority-lost');
         await this.#assertRejected('restore');
-        const heads = await Promise.all(survivors.map(async (task) => Number(await call(this.account.urlOf(task), 'eth_blockNumber'))));
+        const heads = await Promise.all(survivors.map(async (task) => Number(await call(`${this.account.urlOf(task)}/?fresh=false`, 'eth_blockNumber'))));
         this.payer.allowLossAfter(Math.max(await this.archiveHead(), ...heads));
         const recovered = await this.account.tryShell(operatePage('Recover after a majority is lost'));
         if (recovered.code !== 0) {

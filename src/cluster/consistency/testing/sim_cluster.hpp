@@ -56,9 +56,9 @@ class SimCluster {
         [[nodiscard]] Head head() const override { return {.number = applied}; }
         void catch_up(std::function<void(bool)> done) override {
             ++catch_ups;
-            later([this, committed = cluster_.committed, done = std::move(done)] {
+            later([this, target = cluster_.committed, done = std::move(done)] {
                 const bool reaches = cluster_.links(id, cluster_.leader);
-                applied = reaches ? std::max(applied, committed) : applied;
+                applied = reaches ? std::max(applied, target) : applied;
                 done(reaches);
             });
         }
