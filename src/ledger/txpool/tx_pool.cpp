@@ -226,7 +226,9 @@ void TxPool::swap_in(Entry& entry, Account& account, RecoveredPtr tx, Origin ori
     const Hash replaced = entry.tx->hash;
     entry.tx = tx;
     index_->insert(std::move(tx));  // This comes first, so that readers never see the nonce unused.
-    index_->erase(replaced);
+    if (replaced != entry.tx->hash) {  // Undoing an adoption puts the same transaction back.
+        index_->erase(replaced);
+    }
 }
 
 void TxPool::set_origin(Entry& entry, Origin origin) {
