@@ -70,17 +70,17 @@ HandlerResult post_withdrawal(Request& request) {
 }  // namespace
 
 void add_approval_routes(std::vector<Route>& out) {
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/limit",
-         .access = Access::admin,
-         .description = "Set the most that one administrator may mint, burn, pay in payrolls and "
-                        "grant as allowances within 24 hours without approval",
-         .fields = {{"amount", AMOUNT_FIELD}},
-         .response_description =
-             "The state 'done' if the new approval limit is in effect, or "
-             "'proposed' if it is an increase that a second administrator must approve.",
-         .handler = post_approval_limit});
+    out.push_back({.method = "POST",
+                   .path = "/api/admin/limit",
+                   .access = Access::admin,
+                   .description =
+                       "Set the most that one administrator may mint, burn, pay in payrolls and "
+                       "grant as allowances within 24 hours without approval",
+                   .fields = {{"amount", AMOUNT_FIELD}},
+                   .response_description =
+                       "The state 'done' if the new approval limit is in effect, or "
+                       "'proposed' if it is an increase that a second administrator must approve.",
+                   .handler = post_approval_limit});
     out.push_back({.method = "GET",
                    .path = "/api/admin/usage",
                    .access = Access::admin,
@@ -89,15 +89,15 @@ void add_approval_routes(std::vector<Route>& out) {
                        "The limit, the sum that you have used in the last 24 hours, and what "
                        "remains. The fields 'limit' and 'remaining' are empty if no limit is set.",
                    .handler = get_approval_limit});
-    out.push_back(
-        {.method = "GET",
-         .path = "/api/admin/proposals",
-         .access = Access::admin,
-         .description = "List the proposals that await a second administrator",
-         .response_description = "The proposals that await approval, oldest first. The kind is "
-                                 "mint, burn, grant, payroll or limit. The field 'note' is the "
-                                 "message of a mint or burn, or the name of a payroll batch.",
-         .handler = get_proposals});
+    out.push_back({.method = "GET",
+                   .path = "/api/admin/proposals",
+                   .access = Access::admin,
+                   .description = "List the proposals that await a second administrator",
+                   .response_description =
+                       "The proposals that await approval, oldest first. The kind is "
+                       "mint, burn, grant, payroll or limit. The field 'note' is the "
+                       "message of a mint or burn, or the name of a payroll batch.",
+                   .handler = get_proposals});
     out.push_back({.method = "POST",
                    .path = "/api/admin/approve",
                    .access = Access::admin,
