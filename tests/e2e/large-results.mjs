@@ -3,10 +3,12 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
+import { request as secureRequest } from 'node:https';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { keccak256, toBeHex } from 'ethers';
 import WebSocket from 'ws';
+import { writeCertificate } from './connections.mjs';
 import { deployEmitter, transact } from './emitter.mjs';
 import { call, check, parseOptions, until } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
@@ -20,8 +22,9 @@ const ALL_LOGS = JSON.stringify({
 const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
 
 /** Posts `body` and returns the response before its body is read. */
-async function post(url, body) {
-    const sent = request(url, { method: 'POST', headers: { 'content-type': 'application/json' }, agent: false });
+async function post(url, body, tls) {
+    const sent = (tls ? secureRequest : request)(url,
+        { method: 'POST', headers: { 'content-type': 'application/json' }, agent: false, ...tls });
     sent.end(body);
     return (await once(sent, 'response'))[0];
 }
@@ -56,7 +59,7 @@ await clusterSuite('large results', options, async (cluster) => {
         const { blockHash, blockNumber } = await transact(rpc, sender.privateKey, { to: emitter });
         receipts.push({ blockHash, blockNumber });
     }
-    const bounded = (t, work) => memoryGrowth(pid, work).then((bytes) => {
+    const bounded = (t, work, nodePid = pid) => memoryGrowth(nodePid, work).then((bytes) => {
         t.diagnostic(`the node grew by ${Math.round(bytes / MIB)} MiB`);
         check(bytes < 120 * MIB, `the node grows by less than the size of one result, not by ${bytes} bytes`);
     });
@@ -128,5 +131,20 @@ await clusterSuite('large results', options, async (cluster) => {
         await cluster.gone('node1');
         await cluster.bringBack('node1');
         await checkListings();
+    });
+
+    step('HTTPS delivers the same result while another client does not read its own', async (t) => {
+        const { cert, key, ca } = await writeCertificate(cluster.dir, 'node');
+        cluster.kill('node1', 'SIGTERM');
+        await cluster.gone('node1');
+        const node = cluster.launch('node1', ['--http.tlscert', cert, '--http.tlskey', key]);
+        const securePost = (body) => post(rpc.replace('http', 'https'), body, { ca, servername: 'localhost' });
+        await until('the node serves HTTPS', async () => 'result' in JSON.parse(await readAll(
+            await securePost(JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'eth_blockNumber' })))));
+        await bounded(t, async () => {
+            const stalled = (await securePost(ALL_LOGS)).on('error', () => {});
+            check(sha256(await readAll(await securePost(ALL_LOGS))) === expected, 'the result equals that of HTTP');
+            stalled.destroy();
+        }, node.pid);
     });
 });

@@ -51,6 +51,8 @@ async function ethers(rpc) {
         'ethers: a tip is accepted and nothing is charged');
     check(await added.confirmations() >= 5 && await provider.getBalance(wallet.address) === 0n,
         'ethers: five confirmations');
+    const { hash } = await counter.add(1);
+    check((await provider.waitForTransaction(hash, 3, 120_000)).status === 1, 'ethers: waitForTransaction returns');
     provider.destroy();
     return counter.target;
 }
@@ -164,17 +166,33 @@ async function hardhat3(rpc, cluster) {
     }, 240);  // until() abandons an attempt after half of this time, which must not be less than the command's timeout.
 }
 
+/** Gives every node an account's key, because the balancer can send a request to any of them. */
+async function unlockEverywhere(cluster, key = poor().key) {
+    for (const node of cluster.nodes) {
+        const account = await call(node.rpc, 'personal_importRawKey', [key.slice('0x'.length), 'secret']);
+        await call(node.rpc, 'personal_unlockAccount', [account, 'secret', 0]);
+    }
+}
+
+/** Tests ethers with an account that the nodes sign for and assign the nonces of. */
+async function ethersWithNodeAccount(rpc, cluster) {
+    const { key, address } = poor();
+    await unlockEverywhere(cluster, key);
+    const provider = new JsonRpcProvider(rpc, undefined, { pollingInterval: 50 });
+    const signer = await provider.getSigner(address);
+    const sent = [];
+    while (sent.length < 10) sent.push(await signer.sendTransaction({ to: address }));
+    check(sent.every(({ nonce }, i) => nonce === i), 'ethers: the nonces are consecutive');
+    check((await sent.at(-1).wait()).status === 1, 'ethers: the last transaction is mined');
+    provider.destroy();
+}
+
 /** Tests Truffle with an account that the node signs for, as GoQuorum projects do. */
 async function truffle(rpc, cluster) {
     const project = join(cluster.dir, 'truffle');
     const from = join(ROOT, 'tests/e2e/truffle');
     cpSync(from, project, { recursive: true, filter: (path) => !path.includes('node_modules') });
-    // The balancer can send a request to any node, so every node needs the key.
-    const { key } = poor();
-    for (const node of cluster.nodes) {
-        const account = await call(node.rpc, 'personal_importRawKey', [key.slice('0x'.length), 'secret']);
-        await call(node.rpc, 'personal_unlockAccount', [account, 'secret', 0]);
-    }
+    await unlockEverywhere(cluster);
     const { code, stdout, stderr } = await run(process.execPath,
         [join(from, 'node_modules/truffle/build/cli.bundled.js'), 'test', '--network', 'otento'], {
         cwd: project, timeout: 180_000, env: { ...process.env, OTENTO_RPC: rpc,
@@ -230,6 +248,8 @@ await clientSuite('client libraries and tools with their default fees', options,
     independentStep('Truffle runs its tests with an account of the node', async () => {
         await truffle(rpc, cluster);
     });
+
+    independentStep('ethers sends from an account of the nodes', () => ethersWithNodeAccount(rpc, cluster));
 
     step('empty blocks are created only while a client waits', async () => {
         const head = BigInt(await call(rpc, 'eth_blockNumber'));

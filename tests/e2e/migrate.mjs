@@ -6,12 +6,13 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { RoundRobin } from './cluster/round-robin.mjs';
 import { importChain } from './imported.mjs';
 import { TEST_DATA, call, check, hardhat, parseOptions, random, run, sleep } from './lib.mjs';
 import { clusterSuite, step } from './suite.mjs';
 
 // Heights are compared with files, so no empty block may follow while somebody looks.
-const options = parseOptions({ kills: 12, seed: 5, nodes: 3, raftblocktime: 20, flags: '--confirmations 0' });
+const options = parseOptions({ kills: 12, seed: 5, nodes: 3, raftblocktime: 20, flags: '--confirmations 0 --rpc.consistent' });
 const next = random(options.seed);
 const hex = (number) => '0x' + number.toString(16);
 const KINDS = { ns: 10n ** 18n, seconds: 10n ** 10n };
@@ -102,6 +103,16 @@ async function block(cluster, number) {
     return all[0];
 }
 
+/** Runs the Hardhat project through a round-robin balancer. */
+async function balancedHardhat(cluster, key) {
+    const balancer = await RoundRobin.start(cluster.nodes);
+    try {
+        return await hardhat(balancer.rpc, key);
+    } finally {
+        await balancer.stop();
+    }
+}
+
 await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
     const vectors = join(TEST_DATA, 'quorum24-chain-a');
     const genesis = join(cluster.dir, 'quorum.json');
@@ -149,7 +160,7 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
         }
         check(await treasury() - before === 2n * 10n ** 18n * BigInt(height - start),
             'every block rewards the zero address');
-        const choked = (await hardhat(cluster.nodes[0].rpc, key)).choked;
+        const choked = (await balancedHardhat(cluster, key)).choked;
         check(/overflow/.test(choked), `Hardhat and ethers choke on nanoseconds: ${choked}`);
         await refuse(/in use by another process: stop the node/, '--datadir', cluster.nodes[0].datadir, 'export', work('x.rlp'));
     });
@@ -178,7 +189,7 @@ await clusterSuite('migrating from GoQuorum', options, async (cluster) => {
         await sender.transfer(14);
         check(await cluster.sameHeight() > switchBlock, `the chain goes on beyond the switch at ${switchBlock}`);
         const seconds = Math.floor(Date.now() / 1000);
-        const worked = await hardhat(cluster.nodes[1].rpc, key);
+        const worked = await balancedHardhat(cluster, key);
         check(worked.status === 1 && worked.created === worked.minted && Math.abs(worked.minted - seconds) < 600,
             `Hardhat and ethers work after the switch: ${JSON.stringify(worked)}`);
         const last = await block(cluster, switchBlock - 1);

@@ -36,6 +36,13 @@ void Confirmations::on_receipt_request(uint64_t block) noexcept {
     }
 }
 
+void Confirmations::on_receipt_found(uint64_t block, uint64_t head) noexcept {
+    if (most_ > 1 && block == receipt_block_.load(RELAXED) && head - block + 1 == most_) {
+        requested_again_.store(block, RELAXED);
+    }
+    on_receipt_request(block);
+}
+
 void Confirmations::on_head_request() noexcept {
     const uint64_t now_ns = clock_.monotonic_ns();
     own_poll_ns_.store(now_ns, RELAXED);
@@ -87,12 +94,15 @@ uint64_t Confirmations::awaited(uint64_t head) const noexcept {
         now_ns >= receipt_ns + WAIT_THRESHOLD_NS && (has_subscribers_.load(RELAXED) || still_polls);
     const bool waits =
         receipt_ns != 0 && now_ns < receipt_ns + WAIT_EXPIRY_NS && (certain || keeps_waiting);
-    if (!waits || head < block || head - block + 1 >= most_) {
+    // `waitForTransaction` of ethers reads only the first block that each poll finds. It can
+    // therefore miss the last confirmations, and then needs one more block.
+    const uint64_t limit = most_ + (requested_again_.load(RELAXED) == block ? 1 : 0);
+    if (!waits || head < block || head - block + 1 >= limit) {
         return 0;
     }
     // Double the confirmations at each step, so that a client that needs many gets them quickly.
     const uint64_t confirmations = head - block + 1;
-    return std::min(head + confirmations, block + most_ - 1);
+    return std::min(head + confirmations, block + limit - 1);
 }
 
 }  // namespace otento::rpc

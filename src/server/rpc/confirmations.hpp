@@ -21,6 +21,9 @@ class Confirmations {
     /// Records that a client requested a receipt. `block` is the block that contains the
     /// transaction, or the earliest block that could.
     void on_receipt_request(uint64_t block) noexcept;
+    /// Records that a client received the receipt of a transaction in `block` while `head` was the
+    /// newest block.
+    void on_receipt_found(uint64_t block, uint64_t head) noexcept;
     /// Records that a client requested the newest block or its number.
     void on_head_request() noexcept;
     /// Records that a client read an account's nonce at an earlier block and that it has changed
@@ -56,6 +59,8 @@ class Confirmations {
     const uint64_t most_;
     std::atomic<uint64_t> receipt_block_ = 0;
     std::atomic<uint64_t> receipt_at_ns_ = 0;
+    /// The latest block whose receipt a client requested again after its last confirmation.
+    std::atomic<uint64_t> requested_again_ = 0;
     /// Time at which a client first polled for the newest block after the last recorded receipt
     /// request; 0 if none has polled since.
     std::atomic<uint64_t> first_poll_ns_ = 0;

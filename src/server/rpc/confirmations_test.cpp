@@ -66,6 +66,17 @@ TEST_F(ConfirmationsTest, polling_after_a_receipt_awaits_more_and_more_blocks) {
     EXPECT_EQ(confirmations.awaited(118), 0U);
 }
 
+TEST_F(ConfirmationsTest, a_client_that_missed_the_last_confirmations_gets_one_more_block) {
+    confirmations.on_receipt_found(107, 107);
+    look_on();
+    confirmations.on_receipt_found(107, 114);
+    EXPECT_EQ(confirmations.awaited(118), 0U);
+    confirmations.on_receipt_found(107, 118);
+    EXPECT_EQ(confirmations.awaited(118), 119U);
+    confirmations.on_receipt_found(107, 119);
+    EXPECT_EQ(confirmations.awaited(119), 0U);
+}
+
 TEST_F(ConfirmationsTest, a_subscriber_waits_without_polling) {
     confirmations.set_has_subscribers(true);
     confirmations.on_receipt_request(107);

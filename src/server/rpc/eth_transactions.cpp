@@ -128,7 +128,8 @@ Answer eth_get_transaction_receipt(Context& context, const Params& params, Write
         out.null();
         return {};
     }
-    context.confirmations.on_receipt_request(mined->block->block->header.number);
+    context.confirmations.on_receipt_found(mined->block->block->header.number,
+                                           context.view->head_number());
     write_receipt_of(ReceiptFormat(context), *context.view, *mined, out);
     return {};
 }
