@@ -9,7 +9,7 @@
 namespace otento::consistency {
 
 /// Announces blocks to the other members and collects their acknowledgements. A block is announced
-/// only when a client is about to see it. One thread owns this object; any thread may call
+/// only while clients are reading. One thread owns this object; any thread may call
 /// announced().
 class HeadAnnouncer {
   public:

@@ -370,6 +370,7 @@ StartResult Node::Components::open_ledger() {
         consensus::Ledger::Parts{chain(), *pool, *orderer, recovery, agreed_clock,
                                  [this](const auto& hints) { relay->spread(hints); }},
         *relay, [this](ordering::Index index) {
+            consistency->on_applied();
             orderer->applied(index);
             announcer.wake();
         });

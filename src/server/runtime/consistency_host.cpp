@@ -70,6 +70,12 @@ void ConsistencyHost::on_peer(uint64_t raft_id, bool connected) {
     });
 }
 
+void ConsistencyHost::on_applied() {
+    if (parts_.clock.monotonic_ns() < coordinator_.lease().expires_ns()) {
+        (void)inbox_.try_push([this] { coordinator_.announcer().wait(head().number, [] {}); });
+    }
+}
+
 /// Asks for one renewal of the lease that ends at `expires_ns`, once half of it has passed.
 void ConsistencyHost::renew_if_due(uint64_t now_ns, uint64_t expires_ns) {
     if (now_ns + consistency::LEASE_NS / 2 >= expires_ns && renewed_ns_ != expires_ns &&

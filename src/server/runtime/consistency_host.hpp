@@ -35,6 +35,9 @@ class ConsistencyHost final : public consistency::Service, private consistency::
     void receive(uint64_t from, Bytes frame);
     /// Reports that the connection to a member has opened or closed.
     void on_peer(uint64_t raft_id, bool connected);
+    /// Reports that this node has applied entries. While clients are reading, it announces the new
+    /// block before they request it.
+    void on_applied();
 
     [[nodiscard]] std::shared_ptr<const chain::ChainView> current_view() override;
     void expect_read() override;
