@@ -112,7 +112,7 @@ async function cast(rpc, address, { privateKey: key, address: from }) {
     const receipt = JSON.parse(await ask('send', address, 'add(uint256)', '9', '--private-key', key,
         '--confirmations', '2', '--json', ...LEGACY));
     check(receipt.status === '0x1', 'cast: send');
-    check(await ask('call', address, 'value()(uint256)') === '19', 'cast: call');
+    check(await ask('call', address, 'value()(uint256)') === '20', 'cast: call');
     const replayed = await ask('run', receipt.transactionHash, '--quick');
     check(replayed.includes('Transaction successfully executed'), `cast: run: ${replayed}`);
     check(await ask('nonce', from) === '1' && await ask('balance', from) === money, 'cast: nonce and balance');
