@@ -1,13 +1,12 @@
 #include <wallet/api/server.hpp>
 
+#include <common/base/file_limit.hpp>
 #include <wallet/api/dispatch.hpp>
 #include <wallet/api/errors.hpp>
 #include <wallet/api/payment_engine.hpp>
 #include <wallet/payments/schema.hpp>
 
 #include <fmt/format.h>
-
-#include <sys/resource.h>
 
 #include <algorithm>
 #include <charconv>
@@ -26,9 +25,7 @@ constexpr size_t OTHER_FILES_MAX = 128;
 
 /// Returns how many connections the limit on open files allows.
 size_t connections_allowed() {
-    rlimit limit{.rlim_cur = 1'024, .rlim_max = 1'024};
-    static_cast<void>(::getrlimit(RLIMIT_NOFILE, &limit));
-    return std::clamp<size_t>(limit.rlim_cur, 2 * OTHER_FILES_MAX,
+    return std::clamp<size_t>(file_limit().value_or(1'024), 2 * OTHER_FILES_MAX,
                               CONNECTIONS_MAX + OTHER_FILES_MAX) -
            OTHER_FILES_MAX;
 }

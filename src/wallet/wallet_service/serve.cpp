@@ -1,5 +1,6 @@
 #include <wallet/wallet_service/serve.hpp>
 
+#include <common/base/file_limit.hpp>
 #include <common/base/hex.hpp>
 #include <common/text/text_file.hpp>
 #include <wallet/api/server.hpp>
@@ -12,7 +13,6 @@
 
 #include <fmt/core.h>
 
-#include <sys/resource.h>
 #include <unistd.h>
 
 namespace otento::wallet_service {
@@ -69,15 +69,6 @@ std::string totals_location(const Storage& storage) {
     return sql::is_postgres(database) ? database : database + "-signer";
 }
 
-/// Raises the limit on open files as far as allowed, because each open page holds a connection.
-void raise_open_files_limit() {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
-        limit.rlim_cur = limit.rlim_max;
-        static_cast<void>(::setrlimit(RLIMIT_NOFILE, &limit));
-    }
-}
-
 Result<custody::PolicyOptions, std::string> add_limits(const DailyLimits& limits,
                                                        custody::PolicyOptions policy) {
     TRY(policy.user_daily_limit,
@@ -131,7 +122,7 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .auditor_group = options.auditor_group,
                                  .provider = std::move(provider),
                                  .access = options.access};
-    raise_open_files_limit();
+    raise_file_limit();  // Each open page holds a connection.
     TRY(const auto server, api::Server::open(options.listen, settings));
     environment.print(fmt::format("the wallet is listening on http://{}", options.listen));
     const auto should_stop = [&] {
