@@ -9,6 +9,7 @@
 #include <ledger/types/transaction.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/testing/pending_payments.hpp>
 
 #include <gtest/gtest.h>
 
@@ -56,7 +57,7 @@ class EngineTest : public ::testing::Test {
     uint256 indexed_balance(const Address& address) {
         return **read_indexed_balance(*database, coin, address);
     }
-    std::vector<PendingPayment> pending() { return *pending_payments(*database, 100); }
+    std::vector<PendingPayment> pending() { return pending_payments(*database); }
     static types::Transaction decoded(const PendingPayment& payment) {
         return *types::decode_transaction(*from_hex(payment.raw));
     }

@@ -18,15 +18,6 @@ constexpr std::array<std::string_view, 8> KINDS{"transfer", "bonus",  "mint",  "
                                                 "grant",    "period", "pause", "resume"};
 constexpr std::array<std::string_view, 3> STATES{"sending", "done", "failed"};
 
-constexpr std::string_view SELECT_PENDING = R"(
-    SELECT p.id, p.raw, p.tx, p.signer, u.address, p.nonce
-    FROM payments p JOIN people u ON u.id = p.signer WHERE p.state = 'sending'
-    ORDER BY p.created_ms, p.nonce LIMIT $1)";
-
-constexpr std::string_view FINISH_PAYMENT = R"(
-    UPDATE payments SET state = $2, failure = $3, block = $4, replay = 0
-    WHERE id = $1 AND state NOT IN ('done', 'failed'))";
-
 template <typename T, size_t N>
 T enum_from(const std::array<std::string_view, N>& names, const std::string& text) {
     return static_cast<T>(std::ranges::find(names, text) - names.begin());
@@ -129,20 +120,6 @@ Outcome<std::optional<Payment>> find_payment(sql::Database& database, const std:
     return rows.empty() ? std::nullopt : std::optional(payment_of(rows[0]));
 }
 
-Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database, int64_t limit) {
-    TRY(const auto rows, database.run(SELECT_PENDING, {limit}));
-    std::vector<PendingPayment> out;
-    for (const sql::Row& row : rows) {
-        out.push_back({.id = row.text(0),
-                       .raw = row.text(1),
-                       .transaction = fixed_from_hex<32>(row.text(2)).value_or(Hash{}),
-                       .signer = row.text(3),
-                       .sender = fixed_from_hex<20>(row.text(4)).value_or(Address{}),
-                       .nonce = static_cast<uint64_t>(row.number(5))});
-    }
-    return out;
-}
-
 Outcome<void> record_send_errors(sql::Database& database, sql::Executions errors) {
     constexpr std::string_view UPDATE = R"(
         UPDATE payments SET failure = $2
@@ -159,13 +136,6 @@ Outcome<void> record_send_errors(sql::Database& database, sql::Executions errors
 Outcome<void> record_send_error(sql::Database& database, const std::string& id,
                                 const std::string& error) {
     return record_send_errors(database, {{id, error}});
-}
-
-Outcome<void> finish_payment(sql::Database& database, const std::string& id, uint64_t block,
-                             const std::string& failure) {
-    TRY_VOID(database.run(FINISH_PAYMENT, {id, std::string(failure.empty() ? "done" : "failed"),
-                                           failure, static_cast<int64_t>(block)}));
-    return {};
 }
 
 Outcome<Backlog> read_backlog(sql::Database& database) {

@@ -123,9 +123,6 @@ struct PendingPayment {
     Address sender{};      ///< The address of that account.
     uint64_t nonce = 0;
 };
-/// Returns up to `limit` pending payments, oldest first.
-[[nodiscard]] Outcome<std::vector<PendingPayment>> pending_payments(sql::Database& database,
-                                                                    int64_t limit);
 
 /// The number and age of the payments that are not in a block yet.
 struct Backlog {
@@ -142,8 +139,5 @@ struct Backlog {
 /// Records why a node rejected a pending payment. The payment stays pending and is sent again.
 [[nodiscard]] Outcome<void> record_send_error(sql::Database& database, const std::string& id,
                                               const std::string& error);
-/// Marks a pending payment as done if `failure` is empty, and as failed otherwise.
-[[nodiscard]] Outcome<void> finish_payment(sql::Database& database, const std::string& id,
-                                           uint64_t block, const std::string& failure);
 
 }  // namespace otento::payments

@@ -14,6 +14,7 @@
 #include <common/base/hex.hpp>
 #include <ledger/types/transaction.hpp>
 #include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/testing/pending_payments.hpp>
 
 #include <gtest/gtest.h>
 
@@ -54,7 +55,7 @@ class PaymentsTest : public ::testing::Test {
     AdminContext as(const User& admin, const std::string& idempotency_key = "") {
         return {*database, signer, coin, admin, idempotency_key};
     }
-    size_t pending_count() { return pending_payments(*database, 100)->size(); }
+    size_t pending_count() { return pending_payments(*database).size(); }
 
     std::string folder;
     std::unique_ptr<sql::Database> database;
@@ -89,7 +90,7 @@ TEST_F(PaymentsTest, stores_one_payment_per_idempotency_key) {
     const auto other = pay(hanako, taro, 200, "a");
     ASSERT_FALSE(other);
     EXPECT_EQ(other.error().code, IDEMPOTENCY_KEY_REUSED);
-    EXPECT_EQ(pending_payments(*database, 10)->size(), 1u);
+    EXPECT_EQ(pending_count(), 1u);
 }
 
 TEST_F(PaymentsTest, signs_with_the_payers_key_and_consecutive_nonces) {
@@ -97,8 +98,7 @@ TEST_F(PaymentsTest, signs_with_the_payers_key_and_consecutive_nonces) {
     EXPECT_FALSE(pay(hanako, taro, 5'000, "too much"));
     ASSERT_TRUE(pay(hanako, taro, 1, "b"));
     uint64_t nonce = 0;
-    const auto include_disabled = pending_payments(*database, 10);
-    for (const PendingPayment& open : *include_disabled) {
+    for (const PendingPayment& open : pending_payments(*database)) {
         const auto transaction = types::decode_transaction(*from_hex(open.raw));
         ASSERT_TRUE(transaction);
         EXPECT_EQ(transaction->nonce, nonce++);
@@ -114,7 +114,7 @@ TEST_F(PaymentsTest, counts_pending_transfers_against_the_balance) {
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error().text, "insufficient funds: available balance is 4.00 SUN");
     EXPECT_EQ(second.error().code, INSUFFICIENT_FUNDS);
-    ASSERT_TRUE(finish_payment(*database, pending_payments(*database, 1)->front().id, 7, "no"));
+    ASSERT_TRUE(database->run("UPDATE payments SET state = 'failed' WHERE once = 'a'"));
     EXPECT_TRUE(pay(hanako, taro, 600, "b")) << "the first one has failed";
 }
 
