@@ -1,9 +1,10 @@
 // Tests that the wallet recovers by itself from a restored database, a restored ledger, a node with tight limits, a
 // stuck account and an outage. Nothing may be paid twice, and nothing may stay pending.
 import { createServer } from 'node:http';
+import { createServer as createTcpServer } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { Transaction, Wallet as Outsider } from 'ethers';
-import { call, check, freePorts, parseOptions, until } from './lib.mjs';
+import { call, check, freePorts, parseOptions, run, until } from './lib.mjs';
 import { step, suite, teardown } from './suite.mjs';
 import { Wallet } from './wallet/wallet.mjs';
 
@@ -177,6 +178,27 @@ await suite("the wallet's recovery", async () => {
             await wallet.database.restart();
             await Promise.all(Array.from({ length: 8 }, () => emi.get('/api/history')));
             await pay(emi, chidori, '1', 'after the restart');
+        });
+
+        step('a write that PostgreSQL rejects at the commit stores nothing', async () => {
+            const nonce = async () => String(await wallet.sql(`SELECT nonce FROM people WHERE id = '${emi.id}'`));
+            const [balance, before] = [await emi.balance(), await nonce()];
+            await wallet.sql("ALTER TABLE payments ADD CONSTRAINT rejected CHECK (once <> 'rejected')");
+            const result = await emi.pay(chidori, '1', 'rejected').catch((error) => error);
+            check(result.status >= 500 && await nonce() === before, `the payment is not stored: ${result.message}`);
+            await wallet.sql('ALTER TABLE payments DROP CONSTRAINT rejected');
+            await pay(emi, chidori, '1', 'rejected');
+            await expectBalances([emi, balance - 1]);
+        });
+
+        step('the connection to a PostgreSQL server that never responds times out', async () => {
+            const [port] = await freePorts(1);
+            const silent = createTcpServer((socket) => { socket.on('error', () => {}).resume(); });
+            await new Promise((listening) => { silent.listen(port, '127.0.0.1', listening).unref(); });
+            const { stderr } = await run(wallet.program, ['serve', '--demo', '--dir', wallet.dir, '--nodes', wallet.balancer,
+                '--database', `postgres://wallet@127.0.0.1:${port}/postgres`], { timeout: 120_000 });
+            silent.close();
+            check(/cannot connect to PostgreSQL.*timeout expired/.test(stderr), stderr);
         });
     }
 

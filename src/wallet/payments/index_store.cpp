@@ -23,6 +23,9 @@ constexpr std::string_view INSERT_ENTRY = R"(
     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
     ON CONFLICT DO NOTHING)";
 
+constexpr std::string_view INSERT_CHECKPOINT =
+    "INSERT INTO checkpoints(block, hash) VALUES ($1, $2) ON CONFLICT DO NOTHING";
+
 constexpr std::string_view CONFIRM_PAYMENT = R"(
     UPDATE payments SET state = 'done', failure = '', replay = 0, block = $2, log_index = $3
     WHERE tx = $1 AND state <> 'done')";
@@ -84,7 +87,7 @@ Outcome<void> apply_changes(sql::Database& database, const BalanceChanges& chang
         rows[i].emplace_back(amount.to_decimal());
         rows[i++].emplace_back(int64_t{holds_coins ? 1 : 0});
     }
-    TRY_VOID(database.run_each(UPSERT_BALANCE, std::move(rows)));
+    TRY_VOID(database.write_each(UPSERT_BALANCE, std::move(rows)));
     return {};
 }
 
@@ -169,9 +172,8 @@ Outcome<std::optional<Checkpoint>> find_checkpoint(sql::Database& database, uint
 }
 
 Outcome<void> store_checkpoint(sql::Database& database, const Checkpoint& checkpoint) {
-    TRY_VOID(
-        database.run("INSERT INTO checkpoints(block, hash) VALUES ($1, $2) ON CONFLICT DO NOTHING",
-                     {static_cast<int64_t>(checkpoint.block), to_hex0x(checkpoint.hash)}));
+    TRY_VOID(database.run(INSERT_CHECKPOINT,
+                          {static_cast<int64_t>(checkpoint.block), to_hex0x(checkpoint.hash)}));
     return {};
 }
 
@@ -182,16 +184,17 @@ Outcome<bool> store_events(sql::Database& database, const EventRange& range) {
             return next >= range.first;
         }
         EventRows rows = rows_for(range, next);
-        TRY_VOID(database.run_each(INSERT_ENTRY, std::move(rows.entries)));
+        TRY_VOID(database.write_each(INSERT_ENTRY, std::move(rows.entries)));
         TRY_VOID(apply_changes(database, rows.balances));
-        TRY_VOID(database.run_each(CONFIRM_PAYMENT, std::move(rows.confirmations)));
+        TRY_VOID(database.write_each(CONFIRM_PAYMENT, std::move(rows.confirmations)));
         TRY_VOID(store_lost_transactions(database, range.lost));
-        TRY_VOID(store_checkpoint(database, range.last));
+        TRY_VOID(database.write_each(INSERT_CHECKPOINT, {{static_cast<int64_t>(range.last.block),
+                                                          to_hex0x(range.last.hash)}}));
         // Balances that were out of date stay marked as such.
-        TRY_VOID(
-            database.run("UPDATE marks SET value = $1 WHERE name IN ($2, $3) AND value = $4",
-                         {std::to_string(range.last.block + 1), std::string(NEXT_EVENT_BLOCK_KEY),
-                          std::string(BALANCES_BLOCK_KEY), std::to_string(next)}));
+        TRY_VOID(database.write_each(
+            "UPDATE marks SET value = $1 WHERE name IN ($2, $3) AND value = $4",
+            {{std::to_string(range.last.block + 1), std::string(NEXT_EVENT_BLOCK_KEY),
+              std::string(BALANCES_BLOCK_KEY), std::to_string(next)}}));
         return true;
     });
 }

@@ -387,9 +387,9 @@ class PaymentBatch {
                 nonces.push_back({owner, accounts_[owner].nonce += count});
             }
         }
-        TRY_VOID(database_.run_each(INSERT_PAYMENT, std::move(rows)));
+        TRY_VOID(database_.write_each(INSERT_PAYMENT, std::move(rows)));
         TRY_VOID(
-            database_.run_each("UPDATE people SET nonce = $2 WHERE id = $1", std::move(nonces)));
+            database_.write_each("UPDATE people SET nonce = $2 WHERE id = $1", std::move(nonces)));
         return {};
     }
 

@@ -64,6 +64,10 @@ class Database {
     /// transaction.
     [[nodiscard]] virtual DbResult<std::vector<std::vector<Row>>> run_each(
         std::string_view statement, Executions executions) = 0;
+    /// Like run_each(), for changes inside a transaction whose rows are not needed. PostgreSQL
+    /// receives them with the next statement or the commit, which then reports their errors.
+    [[nodiscard]] virtual DbResult<void> write_each(std::string_view statement,
+                                                    Executions executions) = 0;
     /// Chooses whether commits wait for the disk, which is the default. If they do not, a power
     /// failure can undo the latest transactions, but never a part of one.
     [[nodiscard]] virtual DbResult<void> set_durable(bool durable) = 0;

@@ -105,5 +105,36 @@ TEST_F(DatabaseTest, rolls_back_only_the_inner_of_nested_transactions) {
     EXPECT_EQ(sum("discarded"), -1);
 }
 
+TEST_F(DatabaseTest, hides_an_open_transaction_from_the_other_connections_of_a_pool) {
+    Pool pool(location);
+    const auto writer = *pool.acquire();
+    const auto reader = *pool.acquire();
+    const auto count = [](Database& one) {
+        return one.run("SELECT count(*) FROM sums")->front().number(0);
+    };
+    ASSERT_TRUE(writer->begin());
+    ASSERT_TRUE(writer->write_each("INSERT INTO sums VALUES ($1, 1)", {{"a"}, {"b"}}));
+    EXPECT_EQ(count(*writer), 2);
+    EXPECT_EQ(count(*reader), 0);
+    writer->roll_back();
+    ASSERT_TRUE(reader->run("INSERT INTO sums VALUES ('c', 1)"));
+    EXPECT_FALSE(writer->run("INSERT INTO sums VALUES ('c', 1)"));
+    ASSERT_TRUE(reader->run("INSERT INTO sums VALUES ('d', 1)")) << "an error ends a turn";
+    EXPECT_EQ(count(*writer), 2);
+}
+
+TEST_F(DatabaseTest, copies_the_log_to_the_database_file_in_the_background) {
+    Pool pool(location);
+    const auto lease = *pool.acquire();
+    ASSERT_TRUE(lease->set_durable(false));
+    ASSERT_TRUE(lease->run("CREATE TABLE large AS SELECT zeroblob(45000000) AS content"));
+    const auto copied = [&] { return std::filesystem::file_size(location) > 45'000'000; };
+    for (int i = 0; i < 12'000 && !copied(); ++i) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    EXPECT_TRUE(copied());
+    EXPECT_TRUE(lease->run("INSERT INTO sums VALUES ('a', 1)"));
+}
+
 }  // namespace
 }  // namespace otento::sql

@@ -17,7 +17,7 @@ DbResult<Pool::Lease> Pool::acquire() {
         return Lease(*this, std::move(database));
     }
     auto opened =
-        is_postgres(location_) ? open_postgres(location_) : open_sqlite(location_, write_queue_);
+        is_postgres(location_) ? open_postgres(location_) : open_sqlite(location_, writer_);
     if (!opened) {
         return Err(Failure{.text = opened.error()});
     }

@@ -42,7 +42,7 @@ class Pool {
     void release(std::unique_ptr<Database> database);
 
     const std::string location_;
-    const std::shared_ptr<WriteQueue> write_queue_ = std::make_shared<WriteQueue>();
+    const std::shared_ptr<SqliteWriter> writer_ = make_sqlite_writer(location_);
     Guarded<std::vector<std::unique_ptr<Database>>> idle_;
 };
 

@@ -10,6 +10,7 @@
 #include <charconv>
 #include <map>
 #include <optional>
+#include <utility>
 
 namespace otento::sql {
 namespace {
@@ -61,6 +62,12 @@ class Parameters {
     std::vector<const char*> pointers_;
 };
 
+/// A statement and the values of each of its executions.
+struct PipelineStep {
+    std::string text{};
+    Executions executions{};
+};
+
 class Postgres final : public Database {
   public:
     explicit Postgres(PGconn* connection) : connection_(connection) {}
@@ -76,6 +83,14 @@ class Postgres final : public Database {
     DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
         Parameters parameters;
         TRY_VOID(parameters.assign(values));
+        // A savepoint sends all earlier writes, so a rollback covers every write that is unsent.
+        if (text.starts_with("ROLLBACK")) {
+            unsent_.clear();
+        }
+        if (!unsent_.empty()) {
+            TRY(auto results, run_pipeline({std::string(text), {std::move(values)}}));
+            return std::move(results.front());
+        }
         TRY_VOID(ensure_connected());
         auto rows = execute(text, parameters);
         // A statement that changes nothing can be repeated if the connection broke under it.
@@ -89,19 +104,26 @@ class Postgres final : public Database {
 
     DbResult<std::vector<std::vector<Row>>> run_each(std::string_view text,
                                                      Executions executions) override {
-        std::vector<std::vector<Row>> out;
         if (executions.size() > 1) {
+            TRY_VOID(check_values(executions));
             TRY_VOID(ensure_connected());
-            TRY(const std::string name, prepare(text));
-            if (!name.empty()) {
-                return run_pipeline(name, executions);
-            }
+            return run_pipeline({std::string(text), std::move(executions)});
         }
-        for (std::vector<Value>& values : executions) {
-            TRY(auto rows, run(text, std::move(values)));
+        std::vector<std::vector<Row>> out;
+        if (!executions.empty()) {
+            TRY(auto rows, run(text, std::move(executions.front())));
             out.push_back(std::move(rows));
         }
         return out;
+    }
+
+    DbResult<void> write_each(std::string_view text, Executions executions) override {
+        ASSERT(in_transaction());
+        TRY_VOID(check_values(executions));
+        if (!executions.empty()) {
+            unsent_.push_back({std::string(text), std::move(executions)});
+        }
+        return {};
     }
 
     DbResult<void> set_durable(bool durable) override {
@@ -115,6 +137,14 @@ class Postgres final : public Database {
     static bool changes_nothing(std::string_view text) {
         text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \n")));
         return text.starts_with("SELECT") || text == "BEGIN";
+    }
+
+    static DbResult<void> check_values(Executions& executions) {
+        Parameters parameters;
+        for (std::vector<Value>& values : executions) {
+            TRY_VOID(parameters.assign(values));
+        }
+        return {};
     }
 
     DbResult<void> apply_durability() {
@@ -176,34 +206,54 @@ class Postgres final : public Database {
         return rows_of(result);
     }
 
-    /// Sends all executions before it reads the first result (libpq's pipeline mode).
-    DbResult<std::vector<std::vector<Row>>> run_pipeline(const std::string& name,
-                                                         Executions& executions) {
-        std::vector<Parameters> all(executions.size());
-        for (size_t i = 0; i < all.size(); ++i) {
-            TRY_VOID(all[i].assign(executions[i]));
+    /// Queues one execution in the pipeline. `name` is empty if the statement is not prepared.
+    bool send(const std::string& name, const std::string& text, std::vector<Value>& values) {
+        Parameters one;
+        if (!one.assign(values)) {
+            return false;
         }
+        return (name.empty() ? PQsendQueryParams(connection_, text.c_str(), one.size(), nullptr,
+                                                 one.data(), nullptr, nullptr, 0)
+                             : PQsendQueryPrepared(connection_, name.c_str(), one.size(),
+                                                   one.data(), nullptr, nullptr, 0)) == 1;
+    }
+
+    /// Sends the unsent writes and `last` before it reads the first result (libpq's pipeline mode).
+    /// Returns the rows of each execution of `last`. The server skips everything after an error.
+    DbResult<std::vector<std::vector<Row>>> run_pipeline(PipelineStep last) {
+        const size_t wanted = last.executions.size();
+        std::vector<PipelineStep> steps = std::exchange(unsent_, {});
+        steps.push_back(std::move(last));
+        std::vector<std::string> names(steps.size());
+        for (size_t i = 0; i < steps.size(); ++i) {
+            if (!steps[i].executions.front().empty()) {
+                TRY(names[i], prepare(steps[i].text));
+            }
+        }
+        size_t count = 0;
         bool sent = PQenterPipelineMode(connection_) == 1;
-        for (const Parameters& one : all) {
-            sent = sent && PQsendQueryPrepared(connection_, name.c_str(), one.size(), one.data(),
-                                               nullptr, nullptr, 0) == 1;
+        for (size_t i = 0; i < steps.size(); ++i) {
+            for (std::vector<Value>& values : steps[i].executions) {
+                sent = sent && send(names[i], steps[i].text, values);
+                ++count;
+            }
         }
         if (!sent || PQpipelineSync(connection_) != 1) {
             return Err(failure_of(nullptr));
         }
         std::vector<std::vector<Row>> out;
         std::optional<Failure> failure;
-        for (size_t i = 0; i < all.size() && PQstatus(connection_) == CONNECTION_OK; ++i) {
+        for (size_t i = 0; i < count && PQstatus(connection_) == CONNECTION_OK; ++i) {
             auto rows = rows_of({PQgetResult(connection_), PQclear});
             PQclear(PQgetResult(connection_));  // A null pointer ends each execution's results.
-            if (rows) {
+            if (rows && i + wanted >= count) {
                 out.push_back(*std::move(rows));
-            } else if (!failure) {
+            } else if (!rows && !failure) {
                 failure = std::move(rows).error();
             }
         }
         PQclear(PQgetResult(connection_));  // The result of the synchronization point.
-        if (PQexitPipelineMode(connection_) != 1 || failure || out.size() != all.size()) {
+        if (PQexitPipelineMode(connection_) != 1 || failure || out.size() != wanted) {
             return Err(failure ? *std::move(failure) : failure_of(nullptr));
         }
         return out;
@@ -253,6 +303,7 @@ class Postgres final : public Database {
 
     PGconn* connection_;
     bool durable_ = true;
+    std::vector<PipelineStep> unsent_;  ///< The writes that wait for the next statement.
     /// The names of the prepared statements, by their text.
     std::map<std::string, std::string, std::less<>> prepared_;
 };

@@ -3,34 +3,20 @@
 
 #include <wallet/sql/database.hpp>
 
-#include <atomic>
-
 namespace otento::sql {
 
-/// Gives the connections of one process SQLite's write lock in the order in which they ask for it.
-/// SQLite itself lets waiting writers poll, so a busy writer can starve them. Thread-safe.
-class WriteQueue {
-  public:
-    /// Blocks until every earlier caller has called leave().
-    void enter() noexcept {
-        const uint32_t ticket = next_++;
-        for (uint32_t now = serving_; now != ticket; now = serving_) {
-            serving_.wait(now);
-        }
-    }
-    void leave() noexcept {
-        ++serving_;
-        serving_.notify_all();
-    }
+/// The connection through which all threads of a process write to one SQLite file, in the order in
+/// which they ask. SQLite itself lets waiting writers poll, so a busy writer could starve them, and
+/// it empties the cache of a connection whenever another one has written. Thread-safe.
+class SqliteWriter;
 
-  private:
-    std::atomic<uint32_t> next_ = 0;
-    std::atomic<uint32_t> serving_ = 0;
-};
+/// Returns a writer for the file at `path`. The writer opens the file when it is first used.
+[[nodiscard]] std::shared_ptr<SqliteWriter> make_sqlite_writer(std::string path);
 
-/// Opens the SQLite file at `path`, and creates it if it does not exist. Connections that share a
-/// `queue` write in turn, so one thread must not write through two of them at once.
+/// Opens the SQLite file at `path`, and creates it if it does not exist. Databases that share a
+/// `writer` write in turn, so one thread must not write through two of them at once. Without a
+/// writer, the database writes through its own connection.
 [[nodiscard]] Result<std::unique_ptr<Database>, std::string> open_sqlite(
-    const std::string& path, std::shared_ptr<WriteQueue> queue);
+    const std::string& path, std::shared_ptr<SqliteWriter> writer);
 
 }  // namespace otento::sql
