@@ -3,12 +3,22 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace otento::api {
 namespace {
 
-/// How long an event stream waits for a change. Proxies close connections that idle for longer.
+/// An event stream waits for a change for STREAM_WAIT_MS and a varying part of STREAM_JITTER_MS, so
+/// that pages do not reconnect together. Common proxies close a connection that idles for 60 s.
 constexpr uint64_t STREAM_WAIT_MS = 20'000;
+constexpr uint64_t STREAM_JITTER_MS = 30'000;
+/// A prime that scatters consecutive streams over STREAM_JITTER_MS.
+constexpr uint64_t JITTER_STEP_MS = 7'919;
+/// Events for changed accounts are sent at once up to a burst of EVENT_BURST, and then one for each
+/// EVENT_INTERVAL_MS. No event waits for longer than EVENT_DELAY_MAX_MS.
+constexpr uint64_t EVENT_BURST = 50;
+constexpr uint64_t EVENT_INTERVAL_MS = 50;
+constexpr uint64_t EVENT_DELAY_MAX_MS = 5'000;
 /// The time between the events of two streams for a change that concerns all of them.
 constexpr uint64_t SPREAD_PER_STREAM_MS = 3;
 
@@ -32,6 +42,13 @@ void LiveStreams::finish(const std::vector<Stream>& streams, uint64_t number) {
     }
 }
 
+uint64_t LiveStreams::State::book_event(uint64_t now_ms) {
+    constexpr uint64_t BURST_MS = EVENT_BURST * EVENT_INTERVAL_MS;
+    booked_ms = std::clamp(booked_ms + EVENT_INTERVAL_MS, now_ms + EVENT_INTERVAL_MS,
+                           now_ms + BURST_MS + EVENT_DELAY_MAX_MS);
+    return std::max(booked_ms, now_ms + BURST_MS) - BURST_MS;
+}
+
 void LiveStreams::set_capacity(size_t streams_max) {
     state_.with([&](State& state) { state.streams_max = streams_max; });
 }
@@ -47,7 +64,9 @@ void LiveStreams::subscribe(Subscription subscription, uint64_t now_ms) {
     const uint64_t number = state_.with([&](State& state) {
         const auto own = state.account_changes.find(subscription.account);
         const uint64_t known = subscription.known;
-        Stream stream{.subscription = std::move(subscription), .due_ms = now_ms + STREAM_WAIT_MS};
+        const uint64_t jitter_ms = state.subscriptions++ * JITTER_STEP_MS % STREAM_JITTER_MS;
+        Stream stream{.subscription = std::move(subscription),
+                      .due_ms = now_ms + STREAM_WAIT_MS + jitter_ms};
         stream.changed = known < state.everyone_change ||
                          (own != state.account_changes.end() && known < own->second);
         stream.feed_changed = known < state.feed_change;
@@ -55,8 +74,13 @@ void LiveStreams::subscribe(Subscription subscription, uint64_t now_ms) {
             stream.due_ms =
                 now_ms + std::min(STREAM_WAIT_MS, SPREAD_PER_STREAM_MS * state.streams.size());
         }
-        full = !stream.changed && state.streams.size() >= state.streams_max;
         if (stream.changed) {
+            stream.due_ms = state.book_event(now_ms);
+            stream.booked = true;
+        }
+        const bool has_room = state.streams.size() < state.streams_max;
+        full = !stream.changed && !has_room;
+        if (stream.changed && (stream.due_ms <= now_ms || !has_room)) {
             ready.push_back(std::move(stream));
         } else if (!full) {
             const Address account = stream.subscription.account;
@@ -96,9 +120,16 @@ void LiveStreams::publish(const payments::LedgerChanges& changes, uint64_t now_m
         }
         for (const Address& account : changes.accounts) {
             state.account_changes[account] = state.current;
-            while (auto node = state.streams.extract(account)) {
-                node.mapped().changed = true;
-                ready.push_back(std::move(node.mapped()));
+            for (auto [next, end] = state.streams.equal_range(account); next != end;) {
+                const auto entry = next++;
+                Stream& stream = entry->second;
+                if (!std::exchange(stream.booked, true)) {
+                    stream.changed = true;
+                    stream.due_ms = std::min(stream.due_ms, state.book_event(now_ms));
+                }
+                if (stream.due_ms <= now_ms) {
+                    ready.push_back(std::move(state.streams.extract(entry).mapped()));
+                }
             }
         }
     });

@@ -24,10 +24,10 @@ class LiveStreams {
   public:
     /// Sets how many streams may be open. Pages beyond that are told to reconnect later.
     void set_capacity(size_t streams_max);
-    /// Responds now if the page has missed a change, and otherwise keeps the stream open.
+    /// Keeps the stream open until it has an event. A change that the page has missed is an event.
     void subscribe(Subscription subscription, uint64_t now_ms);
-    /// Wakes the streams of the accounts that changed. Changes that concern every page are spread
-    /// over time, so that the pages' requests do not arrive together.
+    /// Wakes the streams of the accounts that changed. A page reloads its data after each event, so
+    /// events are delayed and merged when there are many, which leaves the processor to payments.
     void publish(const payments::LedgerChanges& changes, uint64_t now_ms);
     /// Ends the streams whose delayed event is due or that have been idle for too long.
     void respond_due(uint64_t now_ms);
@@ -39,6 +39,7 @@ class LiveStreams {
         uint64_t due_ms = 0;
         bool changed = false;
         bool feed_changed = false;
+        bool booked = false;  ///< True if `due_ms` already accounts for a change of the account.
     };
     struct State {
         std::unordered_multimap<Address, Stream> streams{};
@@ -48,6 +49,11 @@ class LiveStreams {
         uint64_t feed_change = 0;
         uint64_t current = 0;
         size_t streams_max = 20'000;
+        uint64_t subscriptions = 0;  ///< The number of streams that were ever opened.
+        uint64_t booked_ms = 0;  ///< The time up to which account events have used up their rate.
+
+        /// Returns the time at which to send an event for a change of an account.
+        uint64_t book_event(uint64_t now_ms);
     };
     static void finish(const std::vector<Stream>& streams, uint64_t number);
 

@@ -38,7 +38,7 @@ TEST_F(LiveStreamsTest, wakes_only_the_users_that_a_payment_concerns) {
     EXPECT_EQ(bystander, "");
     EXPECT_EQ(open(1, 5), payer) << "a page that reconnects learns what it has missed";
     EXPECT_EQ(open(3, 4), payer) << "what happened before the start is unknown";
-    live.respond_due(20'000);
+    live.respond_due(50'000);
     EXPECT_EQ(bystander, "retry: 50\nid: 6\n\n");
 }
 
@@ -54,6 +54,37 @@ TEST_F(LiveStreamsTest, spreads_the_events_for_a_bonus_over_time) {
     EXPECT_EQ(std::ranges::count(bodies, "retry: 50\nid: 6\n\nevent: feed\ndata: changed\n\n"),
               199);
     EXPECT_EQ(without_feed_events, "retry: 50\nid: 6\ndata: changed\n\n");
+}
+
+TEST_F(LiveStreamsTest, delays_and_merges_events_when_many_accounts_change) {
+    payments::LedgerChanges changes{.next_block = 6};
+    for (uint8_t number = 0; number < 250; ++number) {
+        open(number, 5);
+        changes.accounts.push_back(account(number));
+    }
+    live.publish(changes, 0);
+    EXPECT_EQ(live.size(), 200u) << "a burst of events is sent at once";
+    changes.next_block = 7;
+    live.publish(changes, 0);
+    EXPECT_EQ(open(0, 6), "") << "a page that has missed a change waits for its turn too";
+    live.respond_due(1'000);
+    EXPECT_EQ(live.size(), 181u);
+    live.respond_due(5'000);
+    EXPECT_EQ(std::ranges::count(bodies, "retry: 50\nid: 7\ndata: changed\n\n"), 201);
+    const std::string& later = open(1, 7);
+    live.publish({.next_block = 8, .accounts = {account(1)}}, 6'000);
+    EXPECT_NE(later, "") << "events are immediate again after a pause";
+}
+
+TEST_F(LiveStreamsTest, ends_idle_streams_at_different_times) {
+    for (uint8_t number = 0; number < 100; ++number) {
+        open(number, 5);
+    }
+    live.respond_due(35'000);
+    EXPECT_GT(live.size(), 40u);
+    EXPECT_LT(live.size(), 60u);
+    live.respond_due(50'000);
+    EXPECT_EQ(live.size(), 0u);
 }
 
 TEST_F(LiveStreamsTest, tells_pages_beyond_its_capacity_to_come_back) {

@@ -7,14 +7,15 @@
 //   --entries N    adds N entries to the history, and then times each page and kind of payment
 //   --all          sets those of the above that are not given
 // --fileKeys keeps the treasury key in the database instead of in SoftHSM or an emulated KMS, which take most of a payroll's time.
-// --blockTime sets the cluster's --raftblocktime. At a steady rate, a payment waits for half of it on average.
+// --blockTime sets the cluster's --raftblocktime, by default 5 as in `scripts/up --wallet`. At a steady rate,
+// a payment waits for half of it on average.
 import { readFileSync, readdirSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { parseOptions, sleep, until } from '../../e2e/lib.mjs';
 import { Wallet, logInAs } from '../../e2e/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
 
-const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false, overload: 0, pages: 0, payroll: false, entries: 0, all: false, fileKeys: false, blockTime: 0 });
+const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false, overload: 0, pages: 0, payroll: false, entries: 0, all: false, fileKeys: false, blockTime: 5 });
 if (options.all) Object.assign(options, { overload: options.overload || 4000, pages: options.pages || 5000, payroll: true, entries: options.entries || 20 * options.people });
 const tell = (what, figure) => console.log(`${what.padEnd(51)} ${figure}`);
 const table = (first, rows) => [first, ...rows].join('\r\n');
@@ -28,10 +29,10 @@ let keys = 0;
 /** Sends a request with node:http, which needs a fraction of the processor time that fetch does. A body makes it a POST. */
 const send = (person, path, body, key = `request ${keys++}`) => new Promise((done, fail) => {
     const headers = { cookie: person.cookie, 'otento-csrf': person.csrf, 'content-type': 'application/json', 'idempotency-key': key };
-    request({ hostname, port, path, agent, headers, method: body ? 'POST' : 'GET' }, (response) => {
+    request({ hostname, port, path, agent: person.agent ?? agent, headers, method: body ? 'POST' : 'GET' }, (response) => {
         let text = '';
         response.on('data', (chunk) => { text += chunk; }).on('error', fail)
-            .on('end', () => done({ status: response.statusCode, retryAfter: response.headers['retry-after'], text }));
+            .on('end', () => done({ status: response.statusCode, retryAfter: response.headers['retry-after'], cookies: response.headers['set-cookie'], text }));
     }).on('error', fail).end(body && JSON.stringify(body));
 });
 
@@ -92,8 +93,7 @@ async function timed(what, admin, path, body) {
 
 /** Keeps an event stream open and reloads after each event, as a page does, until `state.closed`. */
 async function keepPageOpen(person, state) {
-    let { changes } = JSON.parse((await send(person, '/api/me')).text);
-    state.open++;
+    let { changes } = state;
     while (!state.closed) {
         const { text } = await send(person, `/api/live?feed=1&since=${changes}`);
         changes = /^id: (\d+)/m.exec(text)?.[1] ?? changes;
@@ -105,16 +105,23 @@ async function keepPageOpen(person, state) {
 
 async function measurePages(payers) {
     const others = await wallet.sql(`SELECT id FROM people WHERE name LIKE 'Employee %' LIMIT ${options.pages}`);
-    const state = { open: 0, closed: false };
-    for (let i = 0; i < options.pages; i++) {
-        const person = i < payers.length || others.length === 0 ? payers[i % payers.length] : await logInAs(wallet.url, { id: others[i % others.length][0] });
-        keepPageOpen(person, state).catch((error) => { if (!state.closed) throw error; });
-    }
-    await until('all pages are open', () => state.open === options.pages);
+    const state = { closed: false, changes: JSON.parse((await send(payers[0], '/api/me')).text).changes };
+    const logIn = async ([id]) => (await send({ cookie: '', csrf: '' }, '/api/login', { person: id })).cookies[0].split(';')[0];
+    const agents = [];
+    const open = async (i) => {
+        // Every paying user has a page open, so each payment concerns two pages. Like a browser, each page has its own connections.
+        const cookie = i < payers.length || others.length === 0 ? payers[i % payers.length].cookie : await logIn(others[i % others.length]);
+        agents.push(new Agent({ keepAlive: true }));
+        keepPageOpen({ cookie, csrf: '', agent: agents.at(-1) }, state).catch((error) => { if (!state.closed) throw error; });
+    };
+    const began = performance.now();
+    for (let i = 0; i < options.pages; i += 10) await Promise.all(Array.from({ length: Math.min(10, options.pages - i) }, (_, j) => open(i + j)));
+    // Idle streams start to end after 20 s. The measurement must include their reconnections.
+    await sleep(Math.max(0, began + 25_000 - performance.now()));
     const { summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
     tell(`the same with ${options.pages} open pages`, summary);
     state.closed = true;
-    agent.destroy();
+    for (const one of agents) one.destroy();
 }
 
 /** Adds entries of no value between the users to the first block, and times each request that a page makes. */
@@ -127,7 +134,7 @@ async function measureHistory(admin, payer, receiver) {
         FROM n, (SELECT id, address, coalesce(lag(address) OVER (ORDER BY id), address) AS first FROM people) pairs`);
     await wallet.serve();
     const payment = { to: receiver.id, amount: '0.01', message: 'Thanks' };
-    const reads = ['/api/me', '/api/history', '/api/feed', '/api/status', '/api/users?find=Payer'].map((path) => [payer, path]);
+    const reads = ['/api/me', '/api/history', '/api/feed', '/api/status', '/api/users?find=Payer', '/api/users?find=nomatch'].map((path) => [payer, path]);
     for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit?limit=500'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
         const times = [];
         for (let i = 0; i < 31; i++) {
@@ -153,6 +160,8 @@ try {
     for (const user of await admin.get('/api/admin/people?find=Payer')) payers.push(await logInAs(wallet.url, user));
     await until('the wages have arrived', async () => (await admin.get('/api/status')).waiting === 0);
 
+    // The first payments are not measured, because they open connections and prepare statements.
+    await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond);
     const before = processorTimes();
     const { times, summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
     tell(`${times.length} payments by ${payers.length} users, at ${options.perSecond} per second`, summary);
