@@ -25,6 +25,12 @@ std::string describe(const Decision& decision) {
     return fmt::format("member {} {}: it {}", decision.id, did, decision.reason);
 }
 
+/// Returns true if the member has been unreachable since it was marked as failed.
+bool was_unreachable(const autopilot::Autopilot& pilot, uint64_t raft_id) {
+    const auto found = pilot.records().find(raft_id);
+    return found != pilot.records().end() && found->second.was_unreachable;
+}
+
 }  // namespace
 
 void AutopilotDriver::observe(const ordering::Status& status,
@@ -61,6 +67,12 @@ void AutopilotDriver::observe(const ordering::Status& status,
                           (!one.spare || reported.in_sync);
         }
         waits = waits || one.marked_failed || (!one.voter && one.wants_vote && !one.spare);
+        // A new leader ignores the mark of a running member until that member first responds.
+        // Otherwise a leaving member would seem to have failed and returned, and would be kept.
+        if (status.leads() && !one.reachable && reported.reachable &&
+            !answered_since(status, member.id, 1) && !was_unreachable(autopilot_, member.id)) {
+            one.marked_failed = false;
+        }
     }
     autopilot_.observe(status.self, seen, now_ms);
     next_ = autopilot_.decide(settings_, now_ms);

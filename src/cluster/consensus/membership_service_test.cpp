@@ -35,7 +35,7 @@ class ServedNode final : public MembershipPort {
     void commit() { status_.commit_index = status_.configuration_index; }
 
     [[nodiscard]] const ordering::Status& current() const override { return status_; }
-    [[nodiscard]] std::vector<uint64_t> complete_members() const override { return {1, 2, 3}; }
+    [[nodiscard]] std::vector<uint64_t> complete_members() const override { return complete; }
     [[nodiscard]] std::vector<PeerObservation> peer_observations() const override { return seen; }
     void publish(std::shared_ptr<const AutopilotReport> report) override {
         pilot = std::move(report);
@@ -63,6 +63,7 @@ class ServedNode final : public MembershipPort {
 
     ordering::Status status_;
     std::vector<PeerObservation> seen;
+    std::vector<uint64_t> complete{1, 2, 3};
     std::shared_ptr<const AutopilotReport> pilot;
     MembershipService service;
     std::optional<raft::StepError> refuse;
@@ -276,6 +277,41 @@ TEST(MembershipService, a_leader_transfers_leadership_before_it_is_removed) {
     deliver(next, leader, 8);
     ASSERT_EQ(leader.received.size(), 1u);
     EXPECT_EQ(leader.received[0].kind, MemberAnswer::done);
+}
+
+TEST(MembershipService, the_autopilot_keeps_the_last_member_that_has_all_blocks) {
+    ServedNode leader(1);
+    leader.lead(1);
+    MemberAddress leaving = address_of(4, 4);
+    leaving.gone = true;
+    leader.status_.configuration.members.push_back(
+        {.id = 4, .voter = true, .address = encode_member(leaving)});
+    leader.status_.progress.push_back({.id = 4, .alive_ms = UINT64_MAX});
+    leader.complete = {4};
+    leader.service.run(1'000);
+    EXPECT_EQ(leader.changes, 0);
+    leader.complete = {2, 4};
+    leader.service.run(2'000);
+    EXPECT_EQ(leader.status_.configuration.find(4), nullptr);
+}
+
+TEST(MembershipService, a_new_leader_keeps_a_marked_member_only_if_it_was_really_unreachable) {
+    for (const bool sends_reports : {true, false}) {
+        ServedNode next(2);
+        MemberAddress leaving = address_of(1, 1);
+        leaving.gone = true;
+        next.status_.configuration.members[0].address = encode_member(leaving);
+        next.seen = {{.raft_id = 1, .reachable = sends_reports}, {.raft_id = 3, .reachable = true}};
+        next.lead(2);
+        next.status_.progress[0].alive_ms = 0;
+        next.service.run(1'000);
+        next.seen[0].reachable = true;
+        next.status_.progress[0].alive_ms = UINT64_MAX;
+        next.service.run(2'000);
+        next.service.run(20'000);
+        EXPECT_EQ(decode_member(next.status_.configuration.members[0].address)->gone,
+                  sends_reports);
+    }
 }
 
 }  // namespace
