@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Emulator } from './aws/emulator.mjs';
+import { WalletTask } from './aws/wallet-task.mjs';
 import { ROOT, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 import { Postgres } from './wallet/wallet.mjs';
@@ -72,18 +73,22 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         const { UserPoolClient } = await cognito('DescribeUserPoolClient', { UserPoolId: names.People, ClientId: names.Client });
         check(`${UserPoolClient.ExplicitAuthFlows} ${UserPoolClient.WriteAttributes}` === 'ALLOW_REFRESH_TOKEN_AUTH locale',
             JSON.stringify(UserPoolClient));
-        const [wallet, certificates] = await containersOf(names);
+        const [wallet, , certificates] = await containersOf(names);
         const file = /sslmode=verify-full&sslrootcert=(\S+)/.exec(wallet.command.join(' '))?.[1];
         check(certificates.command.includes(file), `the second container downloads ${file}`);
         // The later steps log in with a password only.
         await cognito('SetUserPoolMfaConfig', { UserPoolId: names.People, MfaConfiguration: 'OFF' });
     });
 
+    let task;
     step('two wallets that start at the same time create one coin', async () => {
+        task = await WalletTask.create({ cloud, database, dir, programs, containers: await containersOf(names) });
+        await Promise.all(ports.map(() => task.setUpRole()));
+        const env = await task.environmentOf('wallet');
         // Runs the container's command, with only the addresses replaced by local ones.
         const [{ command }] = await containersOf(names);
         const start = (port) => {
-            const here = { '--database': database.url, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
+            const here = { '--database': task.walletUrl, '--nodes': balancer, '--listen': `127.0.0.1:${port}` };
             const words = command.map((word, i) => here[command[i - 1]] ?? word);
             check(Object.keys(here).every((flag) => command.includes(flag)),
                 `the container's command has the address flags: ${command.join(' ')}`);
@@ -92,7 +97,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
             const log = openSync(join(dir, `wallet${port}.log`), 'a');
             wallets.push(spawn(join(programs, 'otento-wallet'), ['--dir', disk, ...words,
                 '--discovery', `${cloud.url}/${names.People}/.well-known/openid-configuration`],
-                { stdio: ['ignore', log, log], env: cloud.env }));
+                { stdio: ['ignore', log, log], env }));
         };
         ports.forEach(start);
         const coins = await Promise.all(ports.map((port) => until(`the wallet at ${port} serves`,
@@ -100,6 +105,11 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         check(coins[0].coin.contract === coins[1].coin.contract && coins[0].coin.name === 'Sun',
             `both wallets have the same coin: ${JSON.stringify(coins)}`);
     });
+
+    step('the master key has an encryption context, and one without it still decrypts',
+        () => task.checkMasterKey(join(dir, `disk${ports[0]}`), balancer));
+    step("the wallet's database role has no privileges, takes over older tables and gets a new password",
+        () => task.checkRole());
 
     const logIn = async (email, client) =>
         (await cloud.aws('cognito-idp', 'admin-initiate-auth', '--user-pool-id', names.People, '--client-id', client,

@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const INLINE_BYTES_MAX = 51_200;
+const BUCKET_BYTES_MAX = 1_000_000;
 
 /**
  * Checks that ECS may start exactly one extra task for each allowed number of nodes.
@@ -28,9 +29,8 @@ const dir = mkdtempSync(join(tmpdir(), 'otento-aws-'));
 try {
     const wallet = join(dir, 'otento-wallet.yaml');
     writeFileSync(wallet, execFileSync(process.execPath, [join(folder, 'wallet/pack.mjs')]));
-    for (const path of [template, wallet]) {
-        if (statSync(path).size > INLINE_BYTES_MAX) throw new Error(`${path} is too large for 'aws cloudformation deploy' without a bucket`);
-    }
+    if (statSync(template).size > INLINE_BYTES_MAX) throw new Error(`${template} is too large for 'aws cloudformation deploy' without a bucket`);
+    if (statSync(wallet).size > BUCKET_BYTES_MAX) throw new Error(`${wallet} is too large for CloudFormation`);
     checkSizes(readFileSync(template, 'utf8'));
     if (spawnSync(cfnLint, [template, wallet], { stdio: 'inherit' }).status !== 0) process.exitCode = 1;
     const file = join(dir, 'workflow.json');
