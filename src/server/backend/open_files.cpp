@@ -1,28 +1,23 @@
 #include <server/backend/open_files.hpp>
 
+#include <common/base/file_limit.hpp>
 #include <common/base/logger.hpp>
 
 #include <fmt/core.h>
 
-#include <sys/resource.h>
 #include <algorithm>
 
 namespace otento::backend {
 namespace {
 
 uint64_t limit() {
-    rlimit now = {};
-    return ::getrlimit(RLIMIT_NOFILE, &now) == 0 ? uint64_t{now.rlim_cur} : OPEN_FILES_WANTED;
+    return file_limit().value_or(OPEN_FILES_WANTED);
 }
 
 }  // namespace
 
 void raise_open_files_limit() {
-    rlimit now = {};
-    if (::getrlimit(RLIMIT_NOFILE, &now) == 0 && now.rlim_cur < now.rlim_max) {
-        now.rlim_cur = now.rlim_max;
-        static_cast<void>(::setrlimit(RLIMIT_NOFILE, &now));
-    }
+    raise_file_limit();
     if (const uint64_t files = limit(); files < OPEN_FILES_WANTED) {
         logger::warn(
             "start",
