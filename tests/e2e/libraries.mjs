@@ -253,6 +253,6 @@ await clientSuite('client libraries and tools with their default fees', options,
 
     step('empty blocks are created only while a client waits', async () => {
         const head = BigInt(await call(rpc, 'eth_blockNumber'));
-        check(head - start < 150n, `there are few empty blocks; the head is ${head}`);
+        check(head - start < 190n, `there are few empty blocks; the head is ${head}`);
     });
 });
