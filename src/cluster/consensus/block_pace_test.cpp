@@ -20,9 +20,9 @@ size_t made_within(BlockPace& pace, uint64_t from_ns, uint64_t ms) {
 
 TEST(BlockPace, allows_a_burst_after_a_pause_and_keeps_the_average_rate) {
     BlockPace pace(50);
-    EXPECT_EQ(made_within(pace, START_NS, 1), 9u);
+    EXPECT_EQ(made_within(pace, START_NS, 1), 21u);
     EXPECT_EQ(made_within(pace, START_NS + NS_PER_MS, 10'000), 200u);
-    EXPECT_EQ(made_within(pace, 2 * START_NS, 1), 9u) << "however long the pause was";
+    EXPECT_EQ(made_within(pace, 2 * START_NS, 1), 21u) << "however long the pause was";
 }
 
 TEST(BlockPace, a_client_at_the_block_rate_never_waits) {
