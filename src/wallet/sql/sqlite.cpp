@@ -224,10 +224,14 @@ class SqliteWriter {
     /// copied, so the rest is copied during a turn.
     void run_checkpoints() {
         while (checkpoint_requests_.wait_for_one()) {
+            static_cast<void>(checkpoint_requests_.drain());
             checkpoint_connection_->checkpoint();
             wait_for_turn();
-            checkpoint_connection_->checkpoint();
-            static_cast<void>(checkpoint_requests_.drain());
+            // Without a new commit the log may be complete. Another process could then reset it
+            // during a second checkpoint, which SQLite before 3.51.3 does not handle safely.
+            if (!checkpoint_requests_.drain().empty()) {
+                checkpoint_connection_->checkpoint();
+            }
             leave();
         }
     }
