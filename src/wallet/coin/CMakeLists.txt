@@ -10,4 +10,4 @@ otento_module(coin
   DEPS client types
   LIBS fmt::fmt
   SOURCES abi.cpp coin.cpp node_client.cpp ${artifact}
-  TESTS coin_test.cpp)
+  TESTS coin_test.cpp node_client_test.cpp)

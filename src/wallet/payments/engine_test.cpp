@@ -163,6 +163,40 @@ TEST_F(EngineTest, confirms_by_events_and_reopens_after_a_rewind) {
     EXPECT_EQ(read_index_position(*database, coin)->checkpoints.back().block, 1u);
 }
 
+TEST_F(EngineTest, stores_a_bonus_with_the_same_work_however_long_the_history_is) {
+    // SQLite counts the instructions that each prepared statement has executed.
+    const auto instructions = [&] {
+        return database
+            ->run("SELECT sum(nstep) FROM sqlite_stmt WHERE sql NOT LIKE '%sqlite_stmt%'")
+            ->front()
+            .number(0);
+    };
+    const auto work_for_bonus = [&](uint64_t block) {
+        const int64_t before = instructions();
+        EXPECT_TRUE(create_payment(*database, signer, coin, ann,
+                                   to_ben(5, std::to_string(block), Kind::bonus), {}));
+        const Hash transaction = pending().front().transaction;
+        coin::Log bonus = transfer_log(block, ann.address, ben.address, 5, transaction);
+        bonus.position = 1;
+        bonus.topics[0] = coin::event_topics(true).back();
+        bonus.topics.emplace_back();
+        bonus.data = coin::encode_arguments({uint256(5), uint256(0)});
+        EXPECT_TRUE(*store_events(
+            *database, {.first = block,
+                        .last = {.block = block},
+                        .logs = {transfer_log(block, {}, ben.address, 5, transaction), bonus},
+                        .times_ms = {{block, 1000}}}));
+        return instructions() - before;
+    };
+    const int64_t without_history = work_for_bonus(1);
+    ASSERT_TRUE(database->run(R"(
+        INSERT INTO entries(block, position, tx, kind, sender, receiver, amount, category, at_ms)
+        WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000)
+        SELECT 0, i, i, 'transfer', 'a', 'a', '1', '', 1 FROM n)"));
+    EXPECT_LT(work_for_bonus(2), without_history + 500);
+    EXPECT_EQ(database->run("SELECT 1 FROM entries WHERE kind = 'bonus'")->size(), 2u);
+}
+
 TEST_F(EngineTest, pages_and_filters_the_history) {
     ASSERT_TRUE(index(transfer_log(1, {}, ann.address, 100)));
     ASSERT_TRUE(index(transfer_log(2, ann.address, ben.address, 30)));
