@@ -1,9 +1,12 @@
 #include <ledger/chain/backfill.hpp>
 
+#include <ledger/chain/history.hpp>
 #include <ledger/chain/stored_view.hpp>
 #include <ledger/execution/block_roots.hpp>
 
 #include <fmt/core.h>
+
+#include <filesystem>
 
 namespace otento::chain {
 namespace {
@@ -90,6 +93,61 @@ namespace {
     return {};
 }
 
+using StorePtr = std::unique_ptr<database::KeyValueStore>;
+
+/// Creates a checkpoint of `store` in `directory`, and opens it.
+[[nodiscard]] Result<StorePtr, std::string> open_checkpoint(
+    const database::KeyValueStore& store, const std::string& directory,
+    std::span<const database::ColumnId> left_out) {
+    if (const auto made = store.checkpoint(directory, left_out); !made) {
+        return Err(made.error().text);
+    }
+    database::StoreOptions options;
+    options.path = directory;
+    options.column_families = BlockStore::chain_columns();
+    options.create_if_missing = false;
+    options.merges = false;
+    auto copy = database::KeyValueStore::open(options);
+    if (!copy) {
+        return Err(copy.error().text);
+    }
+    return *std::move(copy);
+}
+
+/// Creates and opens a checkpoint that has neither blocks nor the columns in `left_out`.
+[[nodiscard]] Result<StorePtr, std::string> checkpoint_without_blocks(
+    const database::KeyValueStore& store, const std::string& directory,
+    std::vector<database::ColumnId> left_out) {
+    for (const database::ColumnId column : BlockStore::block_columns()) {
+        left_out.push_back(column);
+    }
+    // No root proves the log index, so each node makes its own.
+    left_out.push_back(BlockStore::log_index_column());
+    return open_checkpoint(store, directory, left_out);
+}
+
+/// Adds to `batch` the blocks of `store` that the head of `copy` needs. Returns the head's number.
+[[nodiscard]] Result<uint64_t, std::string> stage_newest_blocks(
+    const database::KeyValueStore& store, const database::KeyValueStore& copy,
+    database::WriteBatch& batch) {
+    const BlockStore blocks(copy, BlockStore::first_column(), {});
+    TRY(const auto head, blocks.head());
+    if (!head) {
+        return Err(std::string("the copy of the chain database has no head block"));
+    }
+    TRY_VOID(blocks.stage_newest(batch, BlockStore(store, BlockStore::first_column(), {}),
+                                 head->number));
+    return head->number;
+}
+
+[[nodiscard]] Result<void, std::string> commit_to_copy(database::KeyValueStore& copy,
+                                                       database::WriteBatch& batch) {
+    if (const auto written = copy.commit(batch); !written) {
+        return Err(written.error().text);
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t number,
@@ -121,6 +179,22 @@ Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t
             "a receipt in the chain database has the wrong gas used or contract address"));
     }
     return verify_indexes(source.blocks, proven);
+}
+
+Result<ExecutedBlock, std::string> stage_verified_block(const ViewSource& source,
+                                                        database::WriteBatch& batch,
+                                                        const StoredBlock& block,
+                                                        const Hash& hash) {
+    auto decoded = decode_and_recover(std::make_shared<const Bytes>(block.block), source.config);
+    if (!decoded) {
+        return Err(decoded.error().detail);
+    }
+    if (decoded->hash != hash) {
+        return Err(std::string("the block does not have the expected hash"));
+    }
+    TRY(ExecutedBlock proven, prove(*std::move(decoded), block.receipts));
+    source.blocks.stage_block(batch, proven, block.block);
+    return proven;
 }
 
 Result<Backfill, std::string> Backfill::of(std::shared_ptr<ViewSource> source) {
@@ -187,33 +261,29 @@ Result<void, std::string> BlockRepair::apply(std::span<const StoredBlock> newest
 
 Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,
                                            const std::string& directory) {
-    std::vector<database::ColumnId> left_out = BlockStore::block_columns();
-    left_out.push_back(
-        BlockStore::log_index_column());  // No root proves it: each node makes its own.
-    if (const auto made = store.checkpoint(directory, left_out); !made) {
-        return Err(made.error().text);
-    }
-    database::StoreOptions options;
-    options.path = directory;
-    options.column_families = BlockStore::chain_columns();
-    options.create_if_missing = false;
-    options.merges = false;
-    const auto copy = database::KeyValueStore::open(options);
-    if (!copy) {
-        return Err(copy.error().text);
-    }
-    const BlockStore blocks(**copy, BlockStore::first_column(), {});
-    TRY(const auto head, blocks.head());
-    if (!head) {
-        return Err(std::string("the copy of the chain database has no head block"));
-    }
-    auto batch = (*copy)->batch();
-    TRY_VOID(blocks.stage_newest(batch, BlockStore(store, BlockStore::first_column(), {}),
-                                 head->number));
-    if (const auto written = (*copy)->commit(batch); !written) {
-        return Err(written.error().text);
-    }
-    return {};
+    TRY(const auto copy, checkpoint_without_blocks(store, directory, {}));
+    auto batch = copy->batch();
+    TRY_VOID(stage_newest_blocks(store, *copy, batch));
+    return commit_to_copy(*copy, batch);
+}
+
+Result<void, std::string> checkpoint_without_history(const database::KeyValueStore& store,
+                                                     const std::string& directory) {
+    // The head needs a few records of the columns that are left out, from the same moment. A
+    // complete checkpoint, which consists of hard links, supplies them.
+    const std::string complete_path = directory + ".complete";
+    const auto made = [&]() -> Result<void, std::string> {
+        TRY(const auto complete, open_checkpoint(store, complete_path, {}));
+        TRY(const auto copy, checkpoint_without_blocks(*complete, directory, history_columns()));
+        auto batch = copy->batch();
+        TRY(const uint64_t head, stage_newest_blocks(*complete, *copy, batch));
+        TRY_VOID(state::stage_head_without_history(*complete, batch));
+        BlockStore(*copy, BlockStore::first_column(), {}).stage_missing_history(batch, head);
+        return commit_to_copy(*copy, batch);
+    }();
+    std::error_code ignored;
+    std::filesystem::remove_all(complete_path, ignored);
+    return made;
 }
 
 }  // namespace otento::chain

@@ -63,9 +63,19 @@ class Backfill {
 [[nodiscard]] Result<void, std::string> verify_stored_block(const ViewSource& source,
                                                             uint64_t number, const Hash& hash);
 
+/// Verifies a block and its receipts against `hash`, and adds them to `batch`.
+[[nodiscard]] Result<ExecutedBlock, std::string> stage_verified_block(const ViewSource& source,
+                                                                      database::WriteBatch& batch,
+                                                                      const StoredBlock& block,
+                                                                      const Hash& hash);
+
 /// The chain's store without its blocks, at the absent path `directory`: what a node that joins
 /// needs to go on from the head. From any thread.
 [[nodiscard]] Result<void, std::string> checkpoint_state(const database::KeyValueStore& store,
                                                          const std::string& directory);
+/// Creates a checkpoint like checkpoint_state(), but also leaves out the history (history.hpp), so
+/// that its size does not depend on the length of the chain.
+[[nodiscard]] Result<void, std::string> checkpoint_without_history(
+    const database::KeyValueStore& store, const std::string& directory);
 
 }  // namespace otento::chain

@@ -25,6 +25,7 @@ constexpr std::string_view HEAD_KEY = "head";
 constexpr std::string_view APPLIED_KEY = "applied";
 constexpr std::string_view MEMBERS_KEY = "members";
 constexpr std::string_view BLOCKS_BEGIN_KEY = "blocks_begin";
+constexpr std::string_view MISSING_HISTORY_KEY = "missing_history";
 constexpr size_t HEAD_RECORD_SIZE = 8 + 32 + 8;
 
 [[nodiscard]] std::array<uint8_t, 8> number_key(uint64_t number) noexcept {
@@ -116,7 +117,9 @@ struct BodyRecord {
     return true;
 }
 
-[[nodiscard]] Bytes encode_receipts(const std::vector<Receipt>& receipts) {
+}  // namespace
+
+Bytes encode_receipts(const std::vector<Receipt>& receipts) {
     constexpr size_t WITH_A_LOG = 192;
     rlp::Writer writer;
     writer.reserve(receipts.size() * WITH_A_LOG);
@@ -127,8 +130,6 @@ struct BodyRecord {
     writer.end_list();
     return writer.take();
 }
-
-}  // namespace
 
 std::optional<std::vector<Receipt>> decode_receipts(BytesView record) {
     rlp::Reader reader(record);
@@ -182,6 +183,11 @@ database::ColumnId BlockStore::log_index_column() {
 std::vector<database::ColumnId> BlockStore::block_columns() {
     const database::ColumnId first = first_column();
     return {first + headers, first + bodies, first + receipts};
+}
+
+std::vector<database::ColumnId> BlockStore::hash_index_columns() {
+    const database::ColumnId first = first_column();
+    return {first + tx_index, first + numbers};
 }
 
 std::optional<uint64_t> BlockStore::block_of(const database::Damage& damage) {
@@ -443,6 +449,10 @@ BlockStore::ReadResult<uint64_t> BlockStore::blocks_begin() const {
     return number_at(BLOCKS_BEGIN_KEY);
 }
 
+BlockStore::ReadResult<uint64_t> BlockStore::missing_history() const {
+    return number_at(MISSING_HISTORY_KEY);
+}
+
 void BlockStore::stage_block(WriteBatch& batch, const ExecutedBlock& block,
                              BytesView encoded) const {
     const Header& header = block.block->header;
@@ -450,7 +460,12 @@ void BlockStore::stage_block(WriteBatch& batch, const ExecutedBlock& block,
     batch.put(column(headers), key, encode_head(block.hash, encoded));
     batch.put(column(bodies), key, encode_body(block, encoded));
     batch.put(column(receipts), key, encode_receipts(block.receipts));
-    batch.put(column(numbers), block.hash, key);
+    stage_indexes(batch, block);
+}
+
+void BlockStore::stage_indexes(WriteBatch& batch, const ExecutedBlock& block) const {
+    const Header& header = block.block->header;
+    batch.put(column(numbers), block.hash, number_key(header.number));
 
     std::array<uint8_t, 12> location{};
     store_be(location.data(), header.number);
@@ -494,6 +509,16 @@ void BlockStore::stage_blocks_begin(WriteBatch& batch, uint64_t number) const {
     batch.put(column(meta), bytes_of(BLOCKS_BEGIN_KEY), number_key(number));
 }
 
+void BlockStore::stage_missing_history(WriteBatch& batch, uint64_t number) const {
+    batch.put(column(meta), bytes_of(MISSING_HISTORY_KEY), number_key(number));
+}
+
+void BlockStore::stage_header(WriteBatch& batch, const Header& header) const {
+    Bytes record = to_bytes(types::header_hash(header));
+    append(record, types::encode_header(header));
+    batch.put(column(headers), number_key(header.number), record);
+}
+
 Result<void, std::string> BlockStore::stage_newest(WriteBatch& batch, const BlockStore& from,
                                                    uint64_t head) const {
     const auto copy = [&](Column which, uint64_t number) -> Result<void, std::string> {
@@ -510,6 +535,10 @@ Result<void, std::string> BlockStore::stage_newest(WriteBatch& batch, const Bloc
     }
     TRY_VOID(copy(bodies, head));
     TRY_VOID(copy(receipts, head));
+    TRY(const auto newest, from.block(head));
+    if (newest) {
+        stage_indexes(batch, *newest);
+    }
     stage_blocks_begin(batch, head);
     return {};
 }

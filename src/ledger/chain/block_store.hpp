@@ -6,7 +6,7 @@
 //   numbers   block hash -> number (8)
 //   meta      "genesis" -> hash, "document" -> digest of the genesis document, "head" -> number (8)
 //   || hash || applied index (8), "applied" -> index (8), "members" -> bytes of consensus,
-//   "blocks_begin" -> number (8)
+//   "blocks_begin" -> number (8), "missing_history" -> number (8)
 #pragma once
 
 #include <ledger/chain/chain_view.hpp>
@@ -28,6 +28,9 @@ struct StoredBlock {
 /// Empty if the list does not decode.
 [[nodiscard]] std::optional<std::vector<Receipt>> decode_receipts(BytesView record);
 
+/// Returns the RLP list of stored receipts.
+[[nodiscard]] Bytes encode_receipts(const std::vector<Receipt>& receipts);
+
 /// Reading is thread-safe; staging belongs to the ledger thread. Records that cannot be read are
 /// errors in words, and reported as damage of the key-value store.
 class BlockStore {
@@ -48,6 +51,9 @@ class BlockStore {
     [[nodiscard]] static database::ColumnId log_index_column();
     /// Those that hold the blocks themselves: a state is whole without them.
     [[nodiscard]] static std::vector<database::ColumnId> block_columns();
+    /// Returns the columns that map a transaction hash and a block hash to a block number. Each of
+    /// their values starts with that number.
+    [[nodiscard]] static std::vector<database::ColumnId> hash_index_columns();
     /// Number of the block whose header, body or receipts are damaged; empty if it is something
     /// else.
     [[nodiscard]] static std::optional<uint64_t> block_of(const database::Damage& damage);
@@ -89,6 +95,8 @@ class BlockStore {
 
     /// See ChainView::blocks_begin().
     [[nodiscard]] ReadResult<uint64_t> blocks_begin() const;
+    /// Returns the stored value of ChainView::missing_history().
+    [[nodiscard]] ReadResult<uint64_t> missing_history() const;
 
     /// What the last stage_members() of a written batch was given.
     [[nodiscard]] ReadResult<Bytes> members() const;
@@ -105,8 +113,11 @@ class BlockStore {
     void stage_applied(database::WriteBatch& batch, uint64_t applied_index) const;
     void stage_members(database::WriteBatch& batch, BytesView members) const;
     void stage_blocks_begin(database::WriteBatch& batch, uint64_t number) const;
-    /// What a chain needs of its blocks to go on from `head`: that one, and the headers that
-    /// BLOCKHASH can ask for.
+    void stage_missing_history(database::WriteBatch& batch, uint64_t number) const;
+    /// Adds a header without its block.
+    void stage_header(database::WriteBatch& batch, const Header& header) const;
+    /// What a chain needs of its blocks to go on from `head`: that one with its index entries, and
+    /// the headers that BLOCKHASH can ask for.
     [[nodiscard]] Result<void, std::string> stage_newest(database::WriteBatch& batch,
                                                          const BlockStore& from,
                                                          uint64_t head) const;
@@ -124,6 +135,7 @@ class BlockStore {
     [[nodiscard]] database::ColumnId column(Column which) const noexcept { return first_ + which; }
     [[nodiscard]] Result<std::optional<Bytes>, std::string> get(Column which, BytesView key,
                                                                 bool fill_cache = true) const;
+    void stage_indexes(database::WriteBatch& batch, const ExecutedBlock& block) const;
     /// A record that is there and does not decode.
     [[nodiscard]] Err<std::string> damaged(Column which, BytesView key, std::string text) const;
     /// A hash kept in `meta`.

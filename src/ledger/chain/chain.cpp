@@ -31,23 +31,6 @@ constexpr size_t GATHERED_BYTES_MAX = 64 << 10;  // Some 30 small blocks; large 
 constexpr size_t BLOCK_OVERHEAD_BYTES = 2048;    // Header, seal and list headers.
 constexpr size_t TX_OVERHEAD_BYTES = 5;          // String header of a typed transaction.
 
-[[nodiscard]] Err<ChainFailure> failure(ChainError error, std::string detail) {
-    return Err(ChainFailure{.error = error, .detail = std::move(detail)});
-}
-
-[[nodiscard]] Err<ChainFailure> failure(const database::StoreError& error) {
-    const bool corrupt = error.code == database::StoreError::corrupt;
-    const bool locked = error.code == database::StoreError::locked;
-    const ChainError other = locked ? ChainError::in_use : ChainError::storage;
-    return failure(corrupt ? ChainError::corrupt : other, error.text);
-}
-
-[[nodiscard]] Err<ChainFailure> failure(state::StoreError error) {
-    const bool corrupt = error == state::StoreError::corrupt;
-    return failure(corrupt ? ChainError::corrupt : ChainError::storage,
-                   fmt::format("state: {}", state::to_string(error)));
-}
-
 using GenesisPtr = std::shared_ptr<const types::Genesis>;
 
 /// With its accounts; not longer than `options`.
@@ -113,6 +96,8 @@ class Chain::Impl {
     uint64_t head_index = 0;     ///< Of the entry that carried the head.
     std::shared_ptr<permission::Rights> rights;  ///< In blocks on the head; null: without limits.
     Published<ChainView> published;
+    uint64_t missing_history = 0;  ///< See ChainView.
+    void publish();
 
     /// Null: everybody may do everything in that child of `parent`.
     [[nodiscard]] std::shared_ptr<permission::Rights> rights_in(const PendingPtr& parent,
@@ -149,7 +134,6 @@ class Chain::Impl {
     [[nodiscard]] Result<void, ChainFailure> remember_document(const ChainOptions& options);
     [[nodiscard]] Result<void, ChainFailure> complete_blocks(const ExecutedBlock& genesis);
     void advance(std::shared_ptr<const ExecutedBlock> block, uint64_t log_index);
-    void publish();
 
     /// Blocks that are committed in memory only.
     std::optional<database::WriteBatch> gathered_;
@@ -310,7 +294,9 @@ Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
 Result<void, ChainFailure> Chain::Impl::complete_blocks(const ExecutedBlock& genesis) {
     TRY(const auto begin, checked_read(*source, source->blocks.blocks_begin()));
     TRY(const auto present, checked_read(*source, source->blocks.stored_block(0)));
+    TRY(const auto started_at, checked_read(*source, source->blocks.missing_history()));
     source->blocks_begin = begin.value_or(0);
+    missing_history = started_at.value_or(0);
     if (present) {
         return {};
     }
@@ -375,7 +361,8 @@ void Chain::Impl::advance(std::shared_ptr<const ExecutedBlock> block, uint64_t l
 }
 
 void Chain::Impl::publish() {
-    published.set(std::make_shared<const StoredView>(source, head, state->snapshot(), head_index));
+    published.set(std::make_shared<const StoredView>(source, head, state->snapshot(), head_index,
+                                                     missing_history));
 }
 
 Hash Chain::Impl::committed_hash(uint64_t number) const noexcept {
@@ -605,7 +592,8 @@ Result<void, ChainFailure> Chain::Impl::commit(const PendingPtr& block, uint64_t
     if (waits) {
         return {};
     }
-    if (history_ != 0 && block->number() > history_) {
+    // Pruning waits for a missing history, which must connect to the oldest state.
+    if (history_ != 0 && block->number() > history_ && missing_history == 0) {
         if (!state->prune_history(block->number() - history_, PRUNE_BLOCKS_PER_COMMIT)) {
             logger::warn("chain", "could not prune the state history at block {}", block->number());
         }
@@ -693,6 +681,20 @@ std::shared_ptr<const ChainView> Chain::view() const {
 }
 Result<Backfill, std::string> Chain::backfill() const {
     return Backfill::of(impl_->source);
+}
+Result<void, ChainFailure> Chain::finish_history(uint64_t oldest_state) {
+    if (impl_->missing_history == 0) {
+        return {};
+    }
+    TRY_VOID(write_gathered());
+    auto batch = store().batch();
+    impl_->source->blocks.stage_missing_history(batch, 0);
+    if (const auto extended = impl_->state->extend_history(oldest_state, batch); !extended) {
+        return failure(extended.error());
+    }
+    impl_->missing_history = 0;
+    impl_->publish();
+    return {};
 }
 LogIndexer Chain::log_indexer() const {
     return LogIndexer(impl_->source);

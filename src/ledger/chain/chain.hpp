@@ -190,7 +190,10 @@ class Chain {
     [[nodiscard]] std::shared_ptr<const ChainView> view() const;
     /// Takes in the blocks that are not here yet, on one thread beside this one; see backfill.hpp.
     [[nodiscard]] Result<Backfill, std::string> backfill() const;
-    /// Likewise for the index of logs; see log_indexer.hpp.
+    /// Makes the history that copy_history() has stored visible to readers; see history.hpp.
+    /// @param oldest_state  The result of copy_history().
+    [[nodiscard]] Result<void, ChainFailure> finish_history(uint64_t oldest_state);
+    /// Returns the builder of the log index, for another thread; see log_indexer.hpp.
     [[nodiscard]] LogIndexer log_indexer() const;
     /// How many blocks are in that index; any thread.
     [[nodiscard]] uint64_t log_index_blocks() const;

@@ -66,6 +66,10 @@ class ChainView {
     /// they follow from the newest to the oldest, also while this view is in use. At most 1: all
     /// are here.
     [[nodiscard]] virtual uint64_t blocks_begin() const = 0;
+    /// Returns the block at which this chain started from a state without history, or 0 once the
+    /// history is complete. Until then, a lookup of an earlier state or of a hash that is not in
+    /// the indexes gives a ReadFault (history.hpp).
+    [[nodiscard]] virtual uint64_t missing_history() const { return 0; }
     /// Nothing above the head exists, here and below.
     [[nodiscard]] virtual FoundBlock block(uint64_t number) const = 0;
     [[nodiscard]] virtual Found<uint64_t> number_of(const Hash& block_hash) const = 0;
@@ -96,10 +100,10 @@ class ChainView {
 /// Nonce of an account's next transaction, as of the head.
 [[nodiscard]] Result<uint64_t, ReadFault> next_nonce(const ChainView& view, const Address& address);
 
-/// How many blocks are not here yet.
+/// Returns the number of blocks whose content or history this node does not have yet.
 [[nodiscard]] inline uint64_t missing_blocks(const ChainView& view) {
     const uint64_t begin = view.blocks_begin();
-    return begin - std::min<uint64_t>(begin, 1);
+    return std::max(begin - std::min<uint64_t>(begin, 1), view.missing_history());
 }
 
 }  // namespace otento::chain

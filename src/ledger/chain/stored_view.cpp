@@ -25,6 +25,13 @@ namespace {
     return false;
 }
 
+[[nodiscard]] ReadFault history_incomplete(std::string_view problem) {
+    return {.kind = ReadFault::not_here,
+            .text = fmt::format("{}: this node joined or was restored recently and is still "
+                                "fetching its history; retry later or use another node",
+                                problem)};
+}
+
 }  // namespace
 
 database::StoreResult<std::shared_ptr<ViewSource>> ViewSource::open(const ChainOptions& options) {
@@ -73,11 +80,24 @@ ViewSource::ViewSource(std::unique_ptr<database::KeyValueStore> kv_in, types::Ch
 
 StoredView::StoredView(std::shared_ptr<ViewSource> source,
                        std::shared_ptr<const ExecutedBlock> head,
-                       std::shared_ptr<const state::Snapshot> state, uint64_t applied_index)
+                       std::shared_ptr<const state::Snapshot> state, uint64_t applied_index,
+                       uint64_t missing_history)
     : source_(std::move(source)),
       head_(std::move(head)),
       state_(std::move(state)),
-      applied_index_(applied_index) {}
+      applied_index_(applied_index),
+      missing_history_(missing_history) {}
+
+bool StoredView::lacks_index_entries() const {
+    return missing_history_ != 0 && blocks_begin() > 1;  // Each block brings its own entries.
+}
+
+Result<void, ReadFault> StoredView::check_history(uint64_t number) const {
+    if (missing_history_ == 0 || number >= state_->history_begin()) {
+        return {};
+    }
+    return Err(history_incomplete(fmt::format("the state of block {} is not here yet", number)));
+}
 
 template <typename Read>
 auto StoredView::existing(uint64_t number, Read&& read) const
@@ -113,7 +133,11 @@ Found<uint64_t> StoredView::number_of(const Hash& block_hash) const {
     if (block_hash == head_->hash) {
         return std::optional(head_number());
     }
+    const bool incomplete = lacks_index_entries();  // Before reading: entries arrive meanwhile.
     const auto number = source_->blocks.number_of(block_hash);
+    if (number && !*number && incomplete) {
+        return Err(history_incomplete("cannot tell whether an old block has this hash"));
+    }
     if (!number) {
         return Err(unreadable("the block index"));
     }
@@ -168,7 +192,11 @@ Result<void, ReadFault> StoredView::visit_logs(uint64_t number, const LogQuery& 
 }
 
 Found<TxLocation> StoredView::find_transaction(const Hash& tx_hash) const {
+    const bool incomplete = lacks_index_entries();  // Before reading: entries arrive meanwhile.
     const auto location = source_->blocks.find_transaction(tx_hash);
+    if (location && !*location && incomplete) {
+        return Err(history_incomplete("cannot tell whether an old block has this transaction"));
+    }
     if (!location) {
         return Err(unreadable("the transaction index"));
     }
@@ -176,6 +204,7 @@ Found<TxLocation> StoredView::find_transaction(const Hash& tx_hash) const {
 }
 
 Found<state::StateReader> StoredView::state_at(uint64_t number) const {
+    TRY_VOID(check_history(number));
     auto state = number <= head_number() ? state_->at(number) : nullptr;
     if (state == nullptr) {
         return std::optional<state::StateReader>{};
@@ -191,6 +220,7 @@ Found<state::StateReader> StoredView::state_at(uint64_t number) const {
 
 Found<state::AccountProof> StoredView::prove(uint64_t number, const Address& address,
                                              std::span<const Hash> slots) const {
+    TRY_VOID(check_history(number));
     auto proof = state_->prove(number, address, slots);
     if (proof) {
         return std::optional(*std::move(proof));
@@ -203,6 +233,7 @@ Found<state::AccountProof> StoredView::prove(uint64_t number, const Address& add
 
 Result<std::unique_ptr<state::SimulatedRoots>, ReadFault> StoredView::simulate_on(
     uint64_t number) const {
+    TRY_VOID(check_history(number));
     auto roots = state_->simulate_on(number);
     if (roots) {
         return *std::move(roots);

@@ -35,12 +35,14 @@ struct ViewSource {
 class StoredView final : public ChainView {
   public:
     StoredView(std::shared_ptr<ViewSource> source, std::shared_ptr<const ExecutedBlock> head,
-               std::shared_ptr<const state::Snapshot> state, uint64_t applied_index);
+               std::shared_ptr<const state::Snapshot> state, uint64_t applied_index,
+               uint64_t missing_history);
 
     [[nodiscard]] const types::ChainConfig& config() const override { return source_->config; }
     [[nodiscard]] uint64_t head_number() const override { return head_->block->header.number; }
     [[nodiscard]] std::shared_ptr<const ExecutedBlock> head() const override { return head_; }
     [[nodiscard]] uint64_t blocks_begin() const override { return source_->blocks_begin; }
+    [[nodiscard]] uint64_t missing_history() const override { return missing_history_; }
     [[nodiscard]] FoundBlock block(uint64_t number) const override;
     [[nodiscard]] Found<uint64_t> number_of(const Hash& block_hash) const override;
     [[nodiscard]] Found<Header> header(uint64_t number) const override;
@@ -63,10 +65,16 @@ class StoredView final : public ChainView {
     [[nodiscard]] auto existing(uint64_t number, Read&& read) const
         -> Result<typename std::invoke_result_t<Read&>::value_type::value_type, ReadFault>;
 
+    /// Returns true if a hash that the indexes lack may still belong to an old block.
+    [[nodiscard]] bool lacks_index_entries() const;
+    /// Fails if the state after block `number` is part of the history that has not arrived yet.
+    [[nodiscard]] Result<void, ReadFault> check_history(uint64_t number) const;
+
     std::shared_ptr<ViewSource> source_;  // First: outlives the snapshot.
     std::shared_ptr<const ExecutedBlock> head_;
     std::shared_ptr<const state::Snapshot> state_;
     uint64_t applied_index_;
+    uint64_t missing_history_;
 };
 
 }  // namespace otento::chain

@@ -78,6 +78,8 @@ class StoredListing final : public StateListing {
           number_(number),
           unflushed_(std::span(source.waiting).first(view.waiting_count())) {}
 
+    void skip_preimages() override { finds_preimages_ = false; }
+
     Result<ListingPage<ListedAccount>, ReadFault> accounts(const Hash& from,
                                                            size_t count) override {
         LowestKeys<AccountChange> lowest(count);
@@ -94,8 +96,8 @@ class StoredListing final : public StateListing {
         ListingPage<ListedAccount> page{.next = lowest.take_next()};
         for (const auto& [hash, change] : lowest.keys()) {
             if (const auto record = change ? change->record : view_.flushed_record(hash)) {
-                page.items.push_back(
-                    {hash, change ? change->address : address_of(hash), record->account});
+                page.items.push_back({hash, change ? change->address : address_of(hash),
+                                      record->account, record->storage_epoch});
             }
         }
         return checked(std::move(page));
@@ -225,6 +227,9 @@ class StoredListing final : public StateListing {
     }
 
     std::optional<Address> address_of(const Hash& account_hash) {
+        if (!finds_preimages_) {
+            return std::nullopt;
+        }
         if (const auto cached = addresses_.extract(account_hash)) {
             return cached.mapped();
         }
@@ -241,6 +246,9 @@ class StoredListing final : public StateListing {
 
     std::optional<Hash> slot_key_of(const Hash& account_hash, const Hash& area,
                                     const Hash& slot_hash) {
+        if (!finds_preimages_) {
+            return std::nullopt;
+        }
         if (std::exchange(cached_area_, area) != area) {
             slot_keys_.clear();
         }
@@ -269,6 +277,7 @@ class StoredListing final : public StateListing {
     std::map<Hash, Address> addresses_;
     std::map<Hash, Hash> slot_keys_;  ///< Of the storage area `cached_area_`.
     Hash cached_area_;
+    bool finds_preimages_ = true;
     bool failed_ = false;
 };
 

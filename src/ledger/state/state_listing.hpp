@@ -12,6 +12,7 @@ struct ListedAccount {
     Hash key_hash;                   ///< keccak(address)
     std::optional<Address> address;  ///< Empty if the store has only the hash.
     Account account;
+    uint64_t storage_epoch = 0;  ///< See AccountRecord. It is 0 for a state that is not stored.
 };
 
 struct ListedSlot {
@@ -38,6 +39,9 @@ class StateListing {
     StateListing(const StateListing&) = delete;
     StateListing& operator=(const StateListing&) = delete;
     virtual ~StateListing() = default;
+
+    /// Allows the listing to leave out addresses and slot keys, which are slow to look up.
+    virtual void skip_preimages() {}
 
     /// Returns up to `count` accounts whose hashed address is at least `from`.
     [[nodiscard]] virtual Result<ListingPage<ListedAccount>, ReadFault> accounts(const Hash& from,

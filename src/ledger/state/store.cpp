@@ -51,6 +51,7 @@ class Store::Impl {
     [[nodiscard]] Result<void, StoreError> stage_flush(WriteBatch& batch);
     void finish_flush();
     [[nodiscard]] Result<bool, StoreError> prune(uint64_t below, uint64_t blocks_max);
+    [[nodiscard]] Result<void, StoreError> extend_history(uint64_t begin, WriteBatch& batch);
 
     database::KeyValueStore& kv_;
     Columns columns_;
@@ -349,6 +350,18 @@ Result<bool, StoreError> Store::Impl::prune(uint64_t below, uint64_t blocks_max)
     return last < limit;
 }
 
+Result<void, StoreError> Store::Impl::extend_history(uint64_t begin, WriteBatch& batch) {
+    HeadRecord head = head_;
+    head.history_begin = std::min(begin, head.history_begin);
+    put_head(batch, head);
+    if (!kv_.commit(batch, database::Durability::synced)) {
+        return Err(StoreError::io);
+    }
+    head_ = head;
+    content_.reset();  // It was made before the history arrived.
+    return {};
+}
+
 // ---- Store
 
 Store::Store(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -444,6 +457,10 @@ void Store::finish_flush() {
 
 Result<bool, StoreError> Store::prune_history(uint64_t below, uint64_t blocks_max) {
     return impl_->prune(std::min(below, impl_->head_.number), blocks_max);
+}
+
+Result<void, StoreError> Store::extend_history(uint64_t begin, WriteBatch& batch) {
+    return impl_->extend_history(begin, batch);
 }
 
 std::shared_ptr<const Snapshot> Store::snapshot() {

@@ -134,6 +134,11 @@ class Store {
     /// nodes still wait for a flush are kept for now.
     [[nodiscard]] Result<bool, StoreError> prune_history(uint64_t below, uint64_t blocks_max);
 
+    /// Makes the states from block `begin` on readable, after copy_state_history() has stored them.
+    /// It commits `batch` together with its own record.
+    [[nodiscard]] Result<void, StoreError> extend_history(uint64_t begin,
+                                                          database::WriteBatch& batch);
+
     /// A published view of the committed head, for other threads. Cheap enough for every block. Not
     /// between writing a batch and finish_commit().
     [[nodiscard]] std::shared_ptr<const Snapshot> snapshot();
