@@ -138,12 +138,14 @@ void fetch_pending_nonce(const Backend& backend, const Address& sender,
 
 Result<Found, Error> find_anywhere(Context& context, const Hash& hash) {
     Found out;
-    TRY(out.mined, find_mined(*context.view, hash));
+    TRY(out.mined, find_just_mined(*context.view, hash));
     if (!out.mined) {
         out.pooled = pooled_transaction(context, hash);
     }
     // With session guarantees, the pools were read before the view, so nothing was missed.
-    if (!out.mined && !out.pooled && context.pending == nullptr) {
+    // Without its history, the chain gives an error here for a transaction that nobody has.
+    if (!out.mined && !out.pooled &&
+        (context.pending == nullptr || context.view->missing_history() != 0)) {
         context.view = context.backend.view();
         TRY(out.mined, find_mined(*context.view, hash));
     }

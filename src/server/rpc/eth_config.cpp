@@ -152,7 +152,11 @@ Result<uint64_t, Error> oldest_state(const chain::ChainView& view) {
     uint64_t high = view.head_number();
     while (low < high) {
         const uint64_t middle = low + (high - low) / 2;
-        TRY(const auto state, available(view.state_at(middle)));
+        auto found = view.state_at(middle);
+        if (!found && found.error().kind == chain::ReadFault::not_here) {
+            found = std::optional<state::StateReader>();
+        }
+        TRY(const auto state, available(std::move(found)));
         if (state) {
             high = middle;
         } else {

@@ -38,7 +38,7 @@ Error not_in_time(const Hash& hash) {
 
 Outcome receipt_by_now(const ReceiptFormat& format, const Hash& hash) {
     const auto view = format.backend.view();
-    TRY(const auto mined, find_mined(*view, hash));
+    TRY(const auto mined, find_just_mined(*view, hash));
     if (!mined) {
         return Err(not_in_time(hash));
     }

@@ -118,9 +118,19 @@ Answer eth_get_raw_transaction_by_block_hash_and_index(Context& context, const P
     return {};
 }
 
+/// Returns the mined transaction, or nothing if no block has it. A node that lacks its history can
+/// tell the latter only of a pending transaction.
+Result<std::optional<Mined>, Error> find_for_receipt(Context& context, const Hash& hash) {
+    if (context.view->missing_history() == 0) {
+        return find_mined(*context.view, hash);
+    }
+    TRY(auto found, find_anywhere(context, hash));
+    return std::move(found.mined);
+}
+
 Answer eth_get_transaction_receipt(Context& context, const Params& params, Writer& out) {
     TRY(const auto hash, params.required(0, jsonrpc::decode_hash));
-    TRY(const auto mined, find_mined(*context.view, hash));
+    TRY(const auto mined, find_for_receipt(context, hash));
     if (!mined) {
         // ethers.js looks again when it hears of the next block. If it has begun to listen just
         // behind the one with the transaction, another one must come.

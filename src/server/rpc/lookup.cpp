@@ -72,6 +72,17 @@ Result<std::optional<Mined>, Error> find_mined(const chain::ChainView& view, con
     return std::optional(Mined{std::move(block), location->index});
 }
 
+Result<std::optional<Mined>, Error> find_just_mined(const chain::ChainView& view,
+                                                    const Hash& hash) {
+    if (view.missing_history() != 0) {
+        const auto location = view.find_transaction(hash);
+        if (!location && location.error().kind == chain::ReadFault::not_here) {
+            return std::optional<Mined>();
+        }
+    }
+    return find_mined(view, hash);
+}
+
 Result<StateAt, Error> find_state(const chain::ChainView& view, const BlockParam& param) {
     TRY(const auto number, block_number(view, param));
     if (!number) {

@@ -34,6 +34,10 @@ struct Mined {
 /// Empty if no block has it.
 [[nodiscard]] Result<std::optional<Mined>, Error> find_mined(const chain::ChainView& view,
                                                              const Hash& hash);
+/// Looks like find_mined(), but for a transaction that was pending a moment ago. No old block can
+/// have it, so a missing history is not an error.
+[[nodiscard]] Result<std::optional<Mined>, Error> find_just_mined(const chain::ChainView& view,
+                                                                  const Hash& hash);
 
 /// Decides how receipts are shown to one client. Unlike a Context, it may outlive the call.
 struct ReceiptFormat {

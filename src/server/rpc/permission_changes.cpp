@@ -238,7 +238,7 @@ Result<void, Error> dry_run(const Context& context, const Params& params) {
 /// reverted or is not in a block yet.
 Outcome outcome_of(const Backend& backend, const Hash& hash) {
     const auto view = backend.view();
-    TRY(const auto mined, find_mined(*view, hash));
+    TRY(const auto mined, find_just_mined(*view, hash));
     if (!mined) {
         return Err(coded_error(
             error_codes::PERMISSION_CHANGE_PENDING,

@@ -109,7 +109,10 @@ void add_filter_id(consistency::Query& query, const Params& params) {
 
 void extend_session_query(std::optional<consistency::Query>& query, const jsonrpc::Request& request,
                           const Backend& backend) {
-    const Reads reads = reads_of(request.method);
+    // A node without its history returns a null receipt only for a transaction that is pending.
+    const bool needs_pools =
+        request.method == "eth_getTransactionReceipt" && backend.view()->missing_history() != 0;
+    const Reads reads = needs_pools ? Reads::transaction : reads_of(request.method);
     if (reads != Reads::nothing && !query) {
         query.emplace();
     }

@@ -159,8 +159,8 @@ Outcome explain_pooled(const Context& context, const RecoveredTransaction& tx, c
 /// Returns the otento_whyPending response for a transaction that is already in a block, or nothing
 /// if no block contains it.
 Result<std::optional<std::string>, Error> explain_mined(const chain::ChainView& view,
-                                                        const Hash& hash) {
-    TRY(const auto mined, find_mined(view, hash));
+                                                        const Hash& hash, bool was_pending) {
+    TRY(const auto mined, was_pending ? find_just_mined(view, hash) : find_mined(view, hash));
     if (!mined) {
         return std::optional<std::string>();
     }
@@ -194,7 +194,7 @@ Result<std::optional<std::string>, Error> explain_present(Context& context, cons
     // Read the chain after the pool. Otherwise a transaction that has just moved from the pool into
     // a block would look like a nonce gap.
     context.view = context.backend.view();
-    TRY(auto mined, explain_mined(*context.view, hash));
+    TRY(auto mined, explain_mined(*context.view, hash, pooled != nullptr));
     if (mined || pooled == nullptr) {
         return mined;
     }
