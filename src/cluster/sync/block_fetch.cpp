@@ -60,8 +60,8 @@ Result<void, BlockFetchError> fetch_blocks(
 }
 
 BlockFetcher::BlockFetcher(chain::Backfill missing, std::vector<FormerChain> former,
-                           std::function<Dialer::Members()> members)
-    : missing_(std::move(missing)), members_(std::move(members)) {
+                           std::function<Dialer::Members()> members, std::function<bool()> paused)
+    : missing_(std::move(missing)), members_(std::move(members)), paused_(std::move(paused)) {
     for (FormerChain& database : former) {
         former_.push_back({.database = std::move(database), .source = nullptr});
     }
@@ -85,10 +85,11 @@ void BlockFetcher::repair(uint64_t number) {
 void BlockFetcher::run() {
     worker_ = std::this_thread::get_id();
     step_back();
-    open_former();
     while (!stopping_) {
+        const bool paused = paused_ && paused_();  // Before the database that ends the pause opens.
+        open_former();
         const bool repaired = repair_damaged();
-        if (missing_.wanted()) {
+        if (missing_.wanted() && !paused) {
             fetch_missing();
         }
         if (!missing_.wanted()) {
@@ -117,9 +118,11 @@ void BlockFetcher::wait_for_work(bool repair_failed) {
 void BlockFetcher::open_former() {
     for (OpenChain& former : former_) {
         std::error_code ignored;
-        if (!missing_.wanted() || !std::filesystem::exists(former.database.path, ignored)) {
+        if (former.tried || !missing_.wanted() ||
+            !std::filesystem::exists(former.database.path, ignored)) {
             continue;
         }
+        former.tried = true;
         chain::ChainOptions options;
         options.path = former.database.path;
         options.create = false;

@@ -51,8 +51,10 @@ class BlockFetcher {
     /// Starts the thread.
     /// @param former   Replaced databases to read from first. Their directories need not exist.
     /// @param members  Connects to the members to fetch from, in order of preference.
+    /// @param paused   Returns true while missing blocks should not be fetched, because a database
+    ///     in `former` is about to appear. May be null.
     BlockFetcher(chain::Backfill missing, std::vector<FormerChain> former,
-                 std::function<Dialer::Members()> members);
+                 std::function<Dialer::Members()> members, std::function<bool()> paused = {});
     BlockFetcher(const BlockFetcher&) = delete;
     BlockFetcher& operator=(const BlockFetcher&) = delete;
     /// Stops the thread. Blocks until a request in progress has finished.
@@ -68,6 +70,7 @@ class BlockFetcher {
         /// Gives read access to the replaced chain database. Null if that database could not be
         /// opened or returned invalid blocks.
         std::shared_ptr<chain::ViewSource> source;
+        bool tried = false;  ///< True once the fetcher has tried to open the database.
     };
 
     void run();
@@ -89,6 +92,7 @@ class BlockFetcher {
     /// The replaced database that supplied the latest batch; null if a member supplied it.
     OpenChain* last_source_ = nullptr;
     const std::function<Dialer::Members()> members_;
+    const std::function<bool()> paused_;
     std::string last_error_;
     uint64_t reported_ = 0;
     std::set<uint64_t> damaged_;             ///< Numbers of the blocks to repair.

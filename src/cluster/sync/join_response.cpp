@@ -17,6 +17,7 @@ std::string host_of(const std::string& remote) {
 JoinResponse join_response_to(const crypto::PublicKey& node_key, const ordering::Status& orderer,
                               const consensus::MemberKeys& member_keys) {
     JoinResponse out;
+    out.can_omit_history = true;
     if (orderer.configuration.find(orderer.self) == nullptr) {
         // A new member that has not yet received the entry that added it has an outdated member
         // list.

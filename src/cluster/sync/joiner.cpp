@@ -338,13 +338,25 @@ Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const Joi
     return fetched;
 }
 
+/// Returns the request for the state of `source`. A member of an earlier release cannot leave out
+/// the history, and would not respond to a request that asks for that.
+Result<OpenState, std::string> Joiner::state_request_for(p2p::Conversation& source) {
+    if (!options_.history_bytes) {
+        return OpenState{};
+    }
+    TRY(const JoinResponse response, request_to_join(source));
+    return response.can_omit_history ? OpenState{options_.history_bytes} : OpenState{};
+}
+
 Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& joined,
                                              uint64_t held_from) {
     LogHold hold(options_.dialer.reach(joined.configuration), held_from);
+    TRY(const OpenState request, state_request_for(source));
     TRY_VOID(fetch_state(source, {.directory = options_.files.incoming,
                                   .report = [this](std::string text) { report(std::move(text)); },
                                   .alive = [&hold] { hold.renew(); },
-                                  .stopping = &stopping_}));
+                                  .stopping = &stopping_,
+                                  .request = request}));
     const auto verified_state = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
     if (!verified_state) {
         return verified_state.error().invalid ? discard_state(verified_state.error().text)

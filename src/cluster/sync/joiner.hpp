@@ -71,6 +71,8 @@ struct JoinOptions {
     /// How many bytes of the newest blocks to fetch before the node joins. Older blocks are fetched
     /// in the background afterwards.
     uint64_t block_bytes = 0;
+    /// If set, a history that is larger than this many bytes is fetched after the node has joined.
+    std::optional<uint64_t> history_bytes{};
     OwnState have;
 };
 
@@ -106,6 +108,7 @@ class Joiner {
                                                       const JoinResponse& response, Joined& joined);
     [[nodiscard]] Result<void, std::string> fetch_from(p2p::Conversation& source, Joined& joined,
                                                        uint64_t held_from);
+    [[nodiscard]] Result<OpenState, std::string> state_request_for(p2p::Conversation& source);
     [[nodiscard]] Result<VerifiedState, BlockFetchError> check_state(
         p2p::Conversation& source, const consensus::MemberKeys& members,
         const std::function<void()>& alive);

@@ -70,7 +70,12 @@ struct Write {
             .string(join.token)
             .string(consensus::encode_member(join.address));
     }
-    void operator()(const OpenState&) const { out.uint(uint64_t{open_state}); }
+    void operator()(const OpenState& open) const {
+        out.uint(uint64_t{open_state});
+        if (open.history_bytes_max) {
+            out.uint(*open.history_bytes_max);
+        }
+    }
     void operator()(const ReadState& read) const {
         out.uint(uint64_t{read_state})
             .uint(read.handle)
@@ -159,8 +164,13 @@ Result<Request, rlp::Error> read_request(uint64_t kind, rlp::Reader& items) {
     switch (kind) {
         case request_to_join:
             return read_join_request(items);
-        case open_state:
-            return Request(OpenState{});
+        case open_state: {
+            OpenState open;
+            if (!items.at_end()) {
+                TRY(open.history_bytes_max, items.read_uint64());
+            }
+            return Request(open);
+        }
         case read_state:
             return read_state_request(items);
         case get_anchor:
@@ -256,7 +266,8 @@ Bytes encode_join_response(const JoinResponse& response) {
         .string(bytes_of(response.seen_host))
         .string(bytes_of(response.text))
         .uint(response.epoch)
-        .uint(uint64_t{response.raft_port});
+        .uint(uint64_t{response.raft_port})
+        .uint(uint64_t{response.can_omit_history});
     return out.end_list().take();
 }
 
@@ -283,6 +294,10 @@ Result<JoinResponse, rlp::Error> decode_join_response(BytesView in) {
             return Err(rlp::Error::overflow);
         }
         out.raft_port = static_cast<uint16_t>(raft_port);
+    }
+    if (!items.at_end()) {
+        TRY(const uint64_t can_omit_history, items.read_uint64());
+        out.can_omit_history = can_omit_history != 0;
     }
     out.configuration = to_bytes(configuration);
     out.member_keys = to_bytes(member_keys);

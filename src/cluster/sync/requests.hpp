@@ -7,6 +7,7 @@
 #include <common/base/rlp.hpp>
 #include <ledger/chain/block_store.hpp>
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -22,7 +23,11 @@ struct JoinRequest {
 
 /// Asks a member for a checkpoint of its state; the response is a StateOffer. Only members may
 /// request state or blocks.
-struct OpenState {};
+struct OpenState {
+    /// If set, the checkpoint leaves out a history that is larger than this many bytes. Only a
+    /// member that has reported JoinResponse::can_omit_history understands the field.
+    std::optional<uint64_t> history_bytes_max{};
+};
 
 /// Maximum payload of one state chunk or one batch of blocks.
 inline constexpr size_t CHUNK_BYTES_MAX = size_t{1} << 20;
@@ -100,6 +105,8 @@ struct JoinResponse {
     uint64_t epoch = 0;
     /// The port on which the responder listens for Raft now; 0 from release ec390ea.
     uint16_t raft_port = 0;
+    /// True if the responder understands OpenState::history_bytes_max.
+    bool can_omit_history = false;
 };
 
 [[nodiscard]] Bytes encode_join_response(const JoinResponse& response);

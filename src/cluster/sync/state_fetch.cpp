@@ -80,7 +80,7 @@ class Fetch {
         if (error) {
             return Err(options_.directory + ": " + error.message());
         }
-        TRY(const Bytes response, from_.ask(encode_request(OpenState{}), OPEN_TIMEOUT_MS));
+        TRY(const Bytes response, from_.ask(encode_request(options_.request), OPEN_TIMEOUT_MS));
         auto offer = decode_state_offer(response);
         if (!offer || offer->bytes == 0) {
             return Err(
@@ -153,8 +153,8 @@ class Fetch {
     void report() {
         const uint64_t percent = offer_.bytes == 0 ? 100 : have_ * 100 / offer_.bytes;
         if (percent / 5 != reported_ / 5 || reported_ == UINT64_MAX) {
-            options_.report(fmt::format("joining: fetching the state, {} of {} MB ({} %)",
-                                        have_ / MB, offer_.bytes / MB, percent));
+            options_.report(fmt::format("{}, {} of {} MB ({} %)", options_.activity, have_ / MB,
+                                        offer_.bytes / MB, percent));
             reported_ = percent;
         }
     }

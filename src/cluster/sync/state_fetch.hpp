@@ -20,6 +20,9 @@ struct FetchOptions {
     /// members to retain their Raft logs during the download.
     std::function<void()> alive;
     const std::atomic<bool>* stopping = nullptr;
+    OpenState request{};
+    /// The start of each progress message.
+    std::string activity = "joining: fetching the state";
 };
 
 /// Downloads the state from the member `from`. Blocks until all files are durably stored or an

@@ -6,6 +6,7 @@
 #include <common/base/logger.hpp>
 #include <common/base/random.hpp>
 #include <ledger/chain/backfill.hpp>
+#include <ledger/chain/history.hpp>
 
 #include <fmt/core.h>
 
@@ -82,22 +83,25 @@ void StateServer::run() {
             pace(response.size());
             job.respond(std::move(response));
         }
-        if (checkpoint_ && now_ms() > checkpoint_->used_ms + options_.idle_ms) {
-            delete_checkpoint();
+        for (auto* const checkpoint : {&with_history_, &without_history_}) {
+            if (*checkpoint && now_ms() > (*checkpoint)->used_ms + options_.idle_ms) {
+                delete_checkpoint(*checkpoint);
+            }
         }
     }
-    delete_checkpoint();
+    delete_checkpoint(with_history_);
+    delete_checkpoint(without_history_);
 }
 
-void StateServer::delete_checkpoint() {
-    if (checkpoint_) {
+void StateServer::delete_checkpoint(std::optional<Checkpoint>& checkpoint) {
+    if (checkpoint) {
         std::error_code ignored;
-        fs::remove_all(checkpoint_->path, ignored);
-        checkpoint_.reset();
+        fs::remove_all(checkpoint->path, ignored);
+        checkpoint.reset();
     }
 }
 
-Result<StateServer::Checkpoint, std::string> StateServer::create_checkpoint() {
+Result<StateServer::Checkpoint, std::string> StateServer::create_checkpoint(bool with_history) {
     Checkpoint out;
     uint8_t random[8];
     secure_random(random);
@@ -107,9 +111,8 @@ Result<StateServer::Checkpoint, std::string> StateServer::create_checkpoint() {
     fs::create_directories(options_.directory, error);
     // Read the index first: the checkpoint then includes at least the entries up to it.
     out.offer.applied_index = applied_();
-    if (const auto made = chain::checkpoint_state(chain_, out.path); !made) {
-        return Err(made.error());
-    }
+    TRY_VOID(with_history ? chain::checkpoint_state(chain_, out.path)
+                          : chain::checkpoint_without_history(chain_, out.path));
     for (const auto& entry : fs::directory_iterator(out.path, error)) {
         const uint64_t size = entry.file_size(error);
         out.offer.files.push_back({.name = entry.path().filename().string(), .size = size});
@@ -122,39 +125,48 @@ Result<StateServer::Checkpoint, std::string> StateServer::create_checkpoint() {
     return out;
 }
 
-Bytes StateServer::serve(const OpenState&) {
-    if (!checkpoint_ || now_ms() > checkpoint_->offer.created_ms + SHARE_MS) {
-        delete_checkpoint();
-        auto made = create_checkpoint();
+Bytes StateServer::serve(const OpenState& request) {
+    const bool with_history =
+        !request.history_bytes_max || chain::history_bytes(chain_) <= *request.history_bytes_max;
+    auto& checkpoint = with_history ? with_history_ : without_history_;
+    if (!checkpoint || checkpoint->outdated || now_ms() > checkpoint->offer.created_ms + SHARE_MS) {
+        delete_checkpoint(checkpoint);
+        auto made = create_checkpoint(with_history);
         if (!made) {
             logger::warn("state",
                          "cannot create a checkpoint for a member that requested the state: {}",
                          made.error());
             return encode_state_offer({});
         }
-        checkpoint_ = *std::move(made);
-        checkpoint_->offer.created_ms = now_ms();
-        logger::info("state", "sending the state to a member: {} files, {} MB",
-                     checkpoint_->offer.files.size(), checkpoint_->offer.bytes >> 20);
+        checkpoint = *std::move(made);
+        checkpoint->offer.created_ms = now_ms();
+        if (!with_history && with_history_) {
+            with_history_->outdated = true;  // The new member will need the history up to its head.
+        }
+        logger::info("state", "sending the state{} to a member: {} files, {} MB",
+                     with_history ? "" : " without its history", checkpoint->offer.files.size(),
+                     checkpoint->offer.bytes >> 20);
     }
-    checkpoint_->used_ms = now_ms();
-    return encode_state_offer(checkpoint_->offer);
+    checkpoint->used_ms = now_ms();
+    return encode_state_offer(checkpoint->offer);
 }
 
 Bytes StateServer::serve(const ReadState& request) {
     StateChunk chunk;
-    if (checkpoint_ && checkpoint_->offer.handle == request.handle &&
-        request.file < checkpoint_->offer.files.size()) {
-        const StateFile& file = checkpoint_->offer.files[request.file];
+    auto& checkpoint = with_history_ && with_history_->offer.handle == request.handle
+                           ? with_history_
+                           : without_history_;
+    if (checkpoint && checkpoint->offer.handle == request.handle &&
+        request.file < checkpoint->offer.files.size()) {
+        const StateFile& file = checkpoint->offer.files[request.file];
         const size_t length = std::min<uint64_t>(request.length, CHUNK_BYTES_MAX);
-        auto read =
-            storage::read_chunk(checkpoint_->path + "/" + file.name, request.offset, length);
+        auto read = storage::read_chunk(checkpoint->path + "/" + file.name, request.offset, length);
         if (read) {
             chunk.ok = true;
             chunk.data = *std::move(read);
             chunk.crc32c = storage::crc32c(chunk.data);
         }
-        checkpoint_->used_ms = now_ms();
+        checkpoint->used_ms = now_ms();
     }
     return encode_state_chunk(chunk);
 }

@@ -55,14 +55,15 @@ class StateServer {
         StateOffer offer;
         std::string path;
         uint64_t used_ms = 0;
+        bool outdated = false;  ///< If true, downloads may finish, but no new one starts.
     };
 
     void run();
     [[nodiscard]] Bytes serve(const OpenState&);
     [[nodiscard]] Bytes serve(const ReadState& request);
     [[nodiscard]] Bytes serve(const GetBlocks& request);
-    [[nodiscard]] Result<Checkpoint, std::string> create_checkpoint();
-    void delete_checkpoint();
+    [[nodiscard]] Result<Checkpoint, std::string> create_checkpoint(bool with_history);
+    static void delete_checkpoint(std::optional<Checkpoint>& checkpoint);
     void pace(size_t bytes);
     [[nodiscard]] uint64_t now_ms() const { return clock_.monotonic_ns() / 1'000'000; }
 
@@ -72,7 +73,10 @@ class StateServer {
     const AppliedIndex applied_;
     Clock& clock_;
     Inbox<Job> jobs_{256};
-    std::optional<Checkpoint> checkpoint_;
+    /// The two kinds of checkpoint are kept separately, so that a node that fetches its history
+    /// does not interrupt a node that joins.
+    std::optional<Checkpoint> with_history_;
+    std::optional<Checkpoint> without_history_;
     /// The monotonic time by which the bytes sent so far would have been sent at exactly the rate
     /// limit. The server sleeps if it gets too far ahead of that rate.
     uint64_t sent_until_ns_ = 0;

@@ -206,6 +206,10 @@ void add_process(Families& out, const Readings& readings) {
     out.gauge("otento_missing_blocks",
               "Number of historical blocks that this node still has to fetch after joining",
               chain != nullptr ? chain::missing_blocks(*chain->view()) : 0);
+    out.gauge(
+        "otento_missing_history",
+        "1 while this node lacks the earlier states and the indexes of old blocks, otherwise 0",
+        uint64_t{chain != nullptr && chain->view()->missing_history() != 0});
     out.gauge("otento_log_index_blocks",
               "Number of blocks covered by the event log index that eth_getLogs uses",
               chain != nullptr ? chain->log_index_blocks() : 0);

@@ -17,15 +17,28 @@ constexpr uint64_t VERIFY_BYTES_MAX = 256 << 20;
 
 Result<void, std::string> ChainRepair::start() {
     TRY(auto missing, parts_.chain.backfill());
-    std::vector<sync::FormerChain> former = {{.path = parts_.datadir.former_chain()}};
+    std::vector<sync::FormerChain> former = {{.path = parts_.datadir.former_chain()},
+                                             {.path = parts_.datadir.rebuilt_chain()}};
     for (std::string& path : sync::quarantined_chains(parts_.datadir.chain())) {
         former.push_back({.path = std::move(path), .damaged = true});
     }
+    const auto members = [this, dialer = parts_.settings.dialer()] {
+        const auto status = parts_.orderer.status();
+        return dialer.reach(status->configuration, status->leadership.leader);
+    };
+    history_fetcher_ = std::make_unique<sync::HistoryFetcher>(
+        parts_.chain,
+        sync::HistoryFetchOptions{.directory = parts_.datadir.history(),
+                                  .rebuilt_chain = parts_.datadir.rebuilt_chain(),
+                                  .chain = parts_.settings.chain_options(),
+                                  .archives = parts_.settings.archives(),
+                                  .members = members,
+                                  .on_chain_thread = [this](std::function<void()> task) {
+                                      parts_.ledger.post(std::move(task));
+                                  }});
     block_fetcher_ = std::make_unique<sync::BlockFetcher>(
-        std::move(missing), std::move(former), [this, dialer = parts_.settings.dialer()] {
-            const auto status = parts_.orderer.status();
-            return dialer.reach(status->configuration, status->leadership.leader);
-        });
+        std::move(missing), std::move(former), members,
+        [history = history_fetcher_.get()] { return history->is_reading_archive(); });
     const auto replace_later = [this](std::string why) {
         static_cast<void>(
             parts_.maintenance.run([this, why = std::move(why)] { replace_database(why); }));
@@ -40,6 +53,7 @@ Result<void, std::string> ChainRepair::start() {
 void ChainRepair::stop() {
     renewal_.with([](auto& current) { return std::exchange(current, nullptr); }).reset();
     block_fetcher_.reset();
+    history_fetcher_.reset();
 }
 
 /// Reads a small database completely, so that damage is found at startup rather than by a client.

@@ -4,6 +4,7 @@
 
 #include <cluster/health/chain_health.hpp>
 #include <cluster/sync/block_fetch.hpp>
+#include <cluster/sync/history_fetch.hpp>
 #include <cluster/sync/state_renewal.hpp>
 #include <server/lifecycle/chain_loader.hpp>
 #include <server/lifecycle/peer_settings.hpp>
@@ -31,7 +32,7 @@ class ChainRepair {
         const config::Datadir& datadir;
         const PeerSettings& settings;
         runtime::OrdererHost& orderer;
-        const runtime::LedgerHost& ledger;
+        runtime::LedgerHost& ledger;
         std::shared_ptr<const txpool::PoolIndex> pool;
         runtime::TaskThreads& maintenance;
         RunState& run_state;
@@ -44,7 +45,7 @@ class ChainRepair {
     ChainRepair(Parts parts, raft::Index replay_until)
         : parts_(std::move(parts)), replay_until_(replay_until) {}
 
-    /// Starts fetching the historical blocks that the chain lacks, and starts handling damage.
+    /// Starts fetching the blocks and the history that the chain lacks, and starts handling damage.
     [[nodiscard]] Result<void, std::string> start();
     /// Stops the threads that fetch blocks and state. The caller must first remove the handlers
     /// from ChainHealth and stop the maintenance thread, because both use them.
@@ -64,6 +65,7 @@ class ChainRepair {
 
     const Parts parts_;
     const raft::Index replay_until_;
+    std::unique_ptr<sync::HistoryFetcher> history_fetcher_;
     std::unique_ptr<sync::BlockFetcher> block_fetcher_;
     /// Fetches a replacement for a damaged database; null unless that is in progress.
     Guarded<std::shared_ptr<sync::StateRenewal>> renewal_;

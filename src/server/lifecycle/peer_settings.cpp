@@ -1,5 +1,7 @@
 #include <server/lifecycle/peer_settings.hpp>
 
+#include <server/lifecycle/history_archives.hpp>
+
 namespace otento::lifecycle {
 
 sync::Dialer PeerSettings::dialer() const {
@@ -22,6 +24,18 @@ p2p::NetworkOptions PeerSettings::network_options() const {
     return out;
 }
 
+chain::ChainOptions PeerSettings::chain_options() const {
+    chain::ChainOptions out;
+    out.document = genesis_;
+    out.document->first_block = chain_.first_block();
+    out.history = options_.history_blocks;
+    return out;
+}
+
+std::vector<sync::HistoryArchive> PeerSettings::archives() const {
+    return history_archives(options_, datadir_);
+}
+
 Result<sync::JoinOptions, std::string> PeerSettings::join_options() const {
     sync::JoinOptions out;
     TRY(out.names, sync::JoinNames::parse(options_.join));
@@ -36,12 +50,14 @@ Result<sync::JoinOptions, std::string> PeerSettings::join_options() const {
     out.files = {.joined = datadir_.joined(),
                  .incoming = datadir_.incoming(),
                  .fetch_wanted = datadir_.fetch_wanted()};
+    out.chain = chain_options();
     out.chain.path = datadir_.incoming();
-    out.chain.document = genesis_;
-    out.chain.document->first_block = chain_.first_block();
-    out.chain.history = options_.history_blocks;
     out.block_bytes = options_.state_block_mb << 20;
     const auto view = chain_.view();
+    // A member that replaces its chain keeps its history by downloading that first.
+    if (view->head_number() == 0) {
+        out.history_bytes = options_.state_history_mb << 20;
+    }
     out.have = {
         .applied_index = 0, .number = view->head_number(), .block_hash = view->head()->hash};
     return out;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cluster/p2p/network.hpp>
+#include <cluster/sync/history_fetch.hpp>
 #include <cluster/sync/joiner.hpp>
 #include <common/crypto/secp256k1.hpp>
 #include <ledger/chain/chain.hpp>
@@ -42,6 +43,10 @@ class PeerSettings {
     /// Returns the options for a request to join, with the current head block and without target
     /// members. Fails if --join is invalid.
     [[nodiscard]] Result<sync::JoinOptions, std::string> join_options() const;
+    /// Returns the options, without a path, for opening another database of this node's chain.
+    [[nodiscard]] chain::ChainOptions chain_options() const;
+    /// Returns the archives from which this node can get its history, in order of preference.
+    [[nodiscard]] std::vector<sync::HistoryArchive> archives() const;
 
   private:
     const config::NodeOptions& options_;
