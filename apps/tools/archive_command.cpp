@@ -17,9 +17,10 @@
 #include <tools/archive/error_codes.hpp>
 #include <tools/archiver/archiver.hpp>
 #include <tools/archiver/repair.hpp>
+#include <tools/archiver/snapshot_writer.hpp>
 #include <tools/archiver/status_filter.hpp>
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <csignal>
 
@@ -123,13 +124,30 @@ int fail_with_status(const Status& status) {
         {.code = status.code.value_or(follow::SOURCE_INCONSISTENT), .text = status.text});
 }
 
-int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter) {
+/// Returns a snapshot writer with its own connections, or null if snapshots are turned off.
+ToolResult<std::unique_ptr<archiver::SnapshotWriter>> start_snapshots(
+    const config::ToolOptions& tool) {
+    if (tool.snapshot_bytes == 0) {
+        return std::unique_ptr<archiver::SnapshotWriter>();
+    }
+    TRY(auto store, open_archive(tool, stop_wanted));
+    TRY(auto nodes, with_code(follow::SOURCE_UNAVAILABLE, open_sources(tool.from)));
+    return std::make_unique<archiver::SnapshotWriter>(std::move(store), std::move(nodes),
+                                                      tool.snapshot_bytes);
+}
+
+/// @param snapshots  May be null.
+int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter,
+                 archiver::SnapshotWriter* snapshots) {
     while (!stop_wanted()) {
         const Status& status = archiver.step();
         if (stop_wanted()) {
             break;  // Do not report a request that our own shutdown has aborted.
         }
         reporter.report(status);
+        if (snapshots != nullptr) {
+            snapshots->update(status);
+        }
         switch (status.state) {
             case State::copying:
             case State::following:
@@ -140,6 +158,9 @@ int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter) {
                 pause_ms(SOURCE_PAUSE_MS);
                 break;
             case State::done:
+                if (snapshots != nullptr) {
+                    snapshots->finish();
+                }
                 return 0;
             case State::inconsistent:
             case State::failed:
@@ -164,9 +185,20 @@ int run_repair(archive::ObjectStore& store,
     const auto report = archiver::repair(
         store, sources,
         {.genesis = std::move(genesis), .repaired = note_repair, .stop = stop_wanted});
-    logger::flush();
     if (!report) {
+        logger::flush();
         return report_failure(report.error(), json);
+    }
+    const auto snapshots =
+        archiver::verify_snapshots(store, [&](uint64_t damaged, const ToolError& damage) {
+            logger::info("archive", "{}; deleting it", damage.text);
+            repaired.push_back(archiver::descriptor_name(damaged));
+            return archiver::remove_snapshots(store,
+                                              [=](uint64_t number) { return number == damaged; });
+        });
+    logger::flush();
+    if (!snapshots) {
+        return report_failure(snapshots.error(), json);
     }
     if (!json) {
         fmt::print("{} is intact up to block {}; files repaired: {}\n", store.name(), report->head,
@@ -184,6 +216,12 @@ int run_repair(archive::ObjectStore& store,
     out.end_array().end_object();
     print_json(out.view());
     return 0;
+}
+
+ToolResult<void> reject_snapshot(uint64_t /*number*/, const ToolError& damage) {
+    return tool_failure(damage.code, damage.text +
+                                         "; the blocks are intact. Run 'otento archive "
+                                         "--repair' to delete the snapshot");
 }
 
 }  // namespace
@@ -225,7 +263,11 @@ int run_archive(const config::CommandLine& line) {
         **store, *std::move(sources), clock,
         {.once = tool.once, .genesis = std::move(genesis), .pause = pause_ms, .stop = stop_wanted});
     logger::info("archive", "archiving blocks from {} to {}", tool.from, tool.archive_location);
-    const int code = run_archiver(archiver, reporter);
+    const auto snapshots = start_snapshots(tool);
+    if (!snapshots) {
+        return report_failure(snapshots.error(), tool.json);
+    }
+    const int code = run_archiver(archiver, reporter, snapshots->get());
     logger::flush();
     return code;
 }
@@ -250,6 +292,10 @@ int run_archive_verify(const config::CommandLine& line) {
     if (!report) {
         return report_failure(report.error(), tool.json);
     }
+    const auto snapshots = archiver::verify_snapshots(**store, reject_snapshot);
+    if (!snapshots) {
+        return report_failure(snapshots.error(), tool.json);
+    }
     if (tool.json) {
         jsonrpc::Writer out;
         out.begin_object();
@@ -259,6 +305,11 @@ int run_archive_verify(const config::CommandLine& line) {
         out.key("head").data(report->hash);
         out.key("files").number(report->files);
         out.key("bytes").number(report->bytes);
+        out.key("snapshots").begin_array();
+        for (const uint64_t number : *snapshots) {
+            out.number(number);
+        }
+        out.end_array();
         out.end_object();
         print_json(out.view());
     } else if (report->files == 0) {
@@ -268,9 +319,13 @@ int run_archive_verify(const config::CommandLine& line) {
                    tool.archive_location, report->head, report->bytes, report->files,
                    to_hex0x(report->hash));
     }
+    if (!tool.json && !snapshots->empty()) {
+        fmt::print("Snapshots that match the state root of their block: {}\n",
+                   fmt::join(*snapshots, ", "));
+    }
     fmt::print(tool.json ? stderr : stdout,
-               "Not checked: seals ('otento audit' checks them) and execution ('otento restore' "
-               "executes every block)\n");
+               "Not checked: seals ('otento audit' checks them) and execution ('otento restore "
+               "--execute-all' executes every block)\n");
     return 0;
 }
 

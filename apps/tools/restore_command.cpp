@@ -11,6 +11,7 @@
 #include <server/datadir/datadir.hpp>
 #include <server/runtime/thread_pool.hpp>
 #include <tools/archive/error_codes.hpp>
+#include <tools/restore/error_codes.hpp>
 #include <tools/restore/restore.hpp>
 #include <tools/restore/restore_datadir.hpp>
 #include <tools/restore/restore_plan.hpp>
@@ -77,6 +78,35 @@ int execute_archive(const config::CommandLine& line, archive::ObjectStore& store
     return code;
 }
 
+/// Loads a snapshot into an empty chain, unless the operator wants every block executed.
+ToolResult<void> use_snapshot(const config::CommandLine& line, archive::ObjectStore& store,
+                              const archive::Catalog& catalog, const restore::RestoreTarget& target,
+                              datadir::OpenedChain& opened) {
+    const config::ToolOptions& tool = line.tool;
+    if (!tool.execute_all && opened.chain->head_number() == 0) {
+        TRY_VOID(restore::start_from_snapshot(line.options, store, catalog, target, opened,
+                                              stop_wanted));
+    }
+    const uint64_t snapshot = opened.chain->view()->missing_history();
+    if (snapshot == 0) {
+        return {};
+    }
+    if (tool.execute_all) {
+        return tool_failure(restore::RESTORE_DATADIR_CONFLICT,
+                            fmt::format("{} was restored from the snapshot of block {}; use "
+                                        "--execute-all with a new directory",
+                                        line.options.datadir, snapshot));
+    }
+    logger::info("restore",
+                 "starting from the verified snapshot of block {}. The node fetches the earlier "
+                 "blocks and states from {} in the background, so keep that archive readable for "
+                 "it until otento_status shows \"missingBlocks\":0",
+                 snapshot, tool.archive_location);
+    return restore::write_restored_from(
+        opened.datadir,
+        {.location = tool.archive_location, .endpoint = tool.endpoint, .region = tool.region});
+}
+
 /// Checks the archive and the data directory, and then restores. Returns the exit code, or an error
 /// that occurred before the first block was executed.
 ToolResult<int> check_and_restore(const config::CommandLine& line) {
@@ -109,6 +139,7 @@ ToolResult<int> check_and_restore(const config::CommandLine& line) {
                  "restoring from the archive {}, which ends at block {}, into the data directory "
                  "{}, whose head is block {}",
                  tool.archive_location, archived, directory, opened.chain->head_number());
+    TRY_VOID(use_snapshot(line, *store, *catalog, target, opened));
     return execute_archive(line, *store, *std::move(catalog), opened, generation);
 }
 

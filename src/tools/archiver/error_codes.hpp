@@ -18,6 +18,12 @@ inline constexpr ErrorCode ARCHIVE_DIVERGED{
     "If the chain was restored to an earlier block, archive it to a new location. Otherwise check "
     "--from."};
 
+inline constexpr ErrorCode ARCHIVE_SNAPSHOT_DAMAGED{
+    "ARCHIVE_SNAPSHOT_DAMAGED",
+    "A state snapshot in the archive is incomplete or corrupt, or does not match its block.",
+    "Run 'otento archive --repair', which deletes it. No block is lost: a restore uses an older "
+    "snapshot or executes every block."};
+
 inline constexpr ErrorCode ARCHIVE_REPAIR_FAILED{
     "ARCHIVE_REPAIR_FAILED", "The archive could not be repaired from the given nodes.",
     "Follow the advice in the error message, then run 'otento archive --repair' again."};

@@ -1,4 +1,4 @@
-// Restores a chain from an archive by executing every block.
+// Restores a chain from an archive by executing its blocks.
 #pragma once
 
 #include <tools/archive/catalog.hpp>

@@ -9,6 +9,7 @@
 #include <tools/restore/error_codes.hpp>
 #include <tools/restore/restore.hpp>
 #include <tools/restore/restore_rules.hpp>
+#include <tools/restore/restore_snapshot.hpp>
 #include <tools/tool_error/error_codes.hpp>
 
 #include <fmt/core.h>
@@ -102,6 +103,50 @@ ToolResult<void> check_not_past_target(const chain::Chain& chain, const RestoreT
             "{} already has block {}, which is after the restore target", directory, head));
     }
     return {};
+}
+
+ToolResult<std::optional<uint64_t>> start_from_snapshot(const config::NodeOptions& options,
+                                                        archive::ObjectStore& store,
+                                                        const archive::Catalog& catalog,
+                                                        const RestoreTarget& target,
+                                                        datadir::OpenedChain& opened,
+                                                        const std::function<bool()>& stop) {
+    namespace fs = std::filesystem;
+    const config::Datadir& directory = opened.datadir;
+    chain::ChainOptions loading;
+    loading.path = directory.chain() + ".snapshot";
+    loading.genesis.config = opened.genesis.config;
+    TRY(const auto number, load_newest_snapshot(store, catalog, target, loading, stop));
+    if (!number) {
+        return number;
+    }
+    // After an interruption between the two renames, the next restore creates block 0 again.
+    opened.chain.reset();
+    const std::string replaced = directory.chain() + ".replaced";
+    std::error_code error;
+    fs::remove_all(replaced, error);
+    fs::rename(directory.chain(), replaced, error);
+    fs::rename(loading.path, directory.chain(), error);
+    if (error) {
+        return tool_failure(tool_error::TOOL_STORAGE_FAILED,
+                            fmt::format("cannot move {} to {}: {}", loading.path, directory.chain(),
+                                        error.message()));
+    }
+    fs::remove_all(replaced, error);
+    TRY_VOID(with_code(tool_error::TOOL_STORAGE_FAILED, storage::sync_folder(directory.geth())));
+    TRY(opened.chain,
+        with_code(TOOL_DATADIR_UNUSABLE,
+                  datadir::open_chain(options, directory,
+                                      datadir::document_of(
+                                          opened.genesis, config::print_genesis(opened.genesis)))));
+    return number;
+}
+
+ToolResult<void> write_restored_from(const config::Datadir& directory,
+                                     const datadir::ArchiveLocation& archive) {
+    return with_code(tool_error::TOOL_STORAGE_FAILED,
+                     storage::write_durably(directory.restored_from(),
+                                            bytes_of(datadir::print_restored_from(archive))));
 }
 
 ToolResult<void> write_generation(const config::Datadir& directory, uint64_t generation) {

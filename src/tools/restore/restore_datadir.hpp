@@ -2,6 +2,7 @@
 #pragma once
 
 #include <server/datadir/datadir.hpp>
+#include <server/datadir/restored_from.hpp>
 #include <tools/archive/catalog.hpp>
 #include <tools/restore/restore_plan.hpp>
 
@@ -23,6 +24,18 @@ namespace otento::restore {
 [[nodiscard]] ToolResult<void> check_not_past_target(const chain::Chain& chain,
                                                      const RestoreTarget& target,
                                                      const std::string& directory);
+
+/// Replaces the chain in `opened`, which must have only block 0, with the newest usable snapshot
+/// that is not after the target. Returns the snapshot's block number, or nothing if there is none.
+/// @param stop  Returns true to give up. May be unset.
+[[nodiscard]] ToolResult<std::optional<uint64_t>> start_from_snapshot(
+    const config::NodeOptions& options, archive::ObjectStore& store,
+    const archive::Catalog& catalog, const RestoreTarget& target, datadir::OpenedChain& opened,
+    const std::function<bool()>& stop);
+
+/// Durably records the archive from which the restored node fetches its history.
+[[nodiscard]] ToolResult<void> write_restored_from(const config::Datadir& directory,
+                                                   const datadir::ArchiveLocation& archive);
 
 /// Durably stores the generation with which the restored node bootstraps its cluster, as a decimal
 /// number and a newline.
