@@ -3,6 +3,7 @@
 #include <apps/shared/stop_signal.hpp>
 #include <apps/tools/archive_location.hpp>
 #include <apps/tools/failure.hpp>
+#include <apps/tools/snapshot_thread.hpp>
 
 #include <tools/archive/catalog.hpp>
 #include <tools/archive/verify.hpp>
@@ -17,7 +18,7 @@
 #include <tools/archive/error_codes.hpp>
 #include <tools/archiver/archiver.hpp>
 #include <tools/archiver/repair.hpp>
-#include <tools/archiver/snapshot_writer.hpp>
+#include <tools/archiver/snapshot.hpp>
 #include <tools/archiver/status_filter.hpp>
 
 #include <fmt/format.h>
@@ -125,20 +126,19 @@ int fail_with_status(const Status& status) {
 }
 
 /// Returns a snapshot writer with its own connections, or null if snapshots are turned off.
-ToolResult<std::unique_ptr<archiver::SnapshotWriter>> start_snapshots(
-    const config::ToolOptions& tool) {
+ToolResult<std::unique_ptr<SnapshotThread>> start_snapshots(const config::ToolOptions& tool) {
     if (tool.snapshot_bytes == 0) {
-        return std::unique_ptr<archiver::SnapshotWriter>();
+        return std::unique_ptr<SnapshotThread>();
     }
     TRY(auto store, open_archive(tool, stop_wanted));
     TRY(auto nodes, with_code(follow::SOURCE_UNAVAILABLE, open_sources(tool.from)));
-    return std::make_unique<archiver::SnapshotWriter>(std::move(store), std::move(nodes),
-                                                      tool.snapshot_bytes);
+    return std::make_unique<SnapshotThread>(std::move(store), std::move(nodes),
+                                            tool.snapshot_bytes);
 }
 
 /// @param snapshots  May be null.
 int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter,
-                 archiver::SnapshotWriter* snapshots) {
+                 SnapshotThread* snapshots) {
     while (!stop_wanted()) {
         const Status& status = archiver.step();
         if (stop_wanted()) {
