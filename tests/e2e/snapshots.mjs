@@ -13,7 +13,7 @@ const options = parseOptions({});
 /** Deploys a contract that stores the second word of its input in the slot that the first word names, and logs an event. */
 const STORE = '0x600d600c600039600d6000f3' + '6020356000355560006000a000';
 const UNKNOWN = '0x' + '11'.repeat(32);
-const flags = '--http.api eth,net,web3,raft,otento,debug';
+const flags = '--http.api eth,net,web3,raft,otento,debug --confirmations 0';  // No empty block may move the head.
 
 await clusterSuite('snapshots and history', { otento: options.otento, nodes: 1, raftblocktime: 1, flags }, async (cluster) => {
     const [first] = cluster.nodes;
