@@ -40,6 +40,7 @@ otento_fuzz(fuzz_relay DEPS consensus SOURCES ../../src/cluster/storage/testing/
 otento_fuzz(fuzz_ipc DEPS net)
 otento_fuzz(fuzz_rebuild DEPS follow)
 otento_fuzz(fuzz_archive DEPS archive)
+otento_fuzz(fuzz_snapshot DEPS archiver)
 otento_fuzz(fuzz_s3_answer DEPS aws)
 otento_fuzz(fuzz_table DEPS table)
 otento_fuzz(fuzz_fleet DEPS machine cloud)

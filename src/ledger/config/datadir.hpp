@@ -21,6 +21,14 @@ struct Datadir {
     /// Returns the directory of the chain database that a downloaded state replaced. It is kept
     /// while its blocks are still useful.
     [[nodiscard]] std::string former_chain() const { return geth() + "/chaindata.former"; }
+    /// Returns the working directory of a node that is fetching its history.
+    [[nodiscard]] std::string history() const { return geth() + "/history"; }
+    /// Returns the directory of a chain database that was rebuilt from an archive. It is kept until
+    /// the node has copied its blocks.
+    [[nodiscard]] std::string rebuilt_chain() const { return geth() + "/chaindata.rebuilt"; }
+    /// Returns the path of the file in which `otento restore` records the archive that has the
+    /// history of the snapshot that it restored.
+    [[nodiscard]] std::string restored_from() const { return geth() + "/restored-from"; }
     /// Returns the path of a marker file. It exists if this node is too far behind to catch up from
     /// the other members' Raft logs and must download the chain state from them.
     [[nodiscard]] std::string fetch_wanted() const { return geth() + "/fetch-wanted"; }

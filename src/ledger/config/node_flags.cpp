@@ -330,6 +330,10 @@ void add_raft(std::vector<Flag>& out, CommandLine& line) {
              {megabytes, o.state_block_mb},
              "Megabytes of recent blocks that a joining node downloads before it takes part in the "
              "cluster; it downloads older blocks afterwards"},
+            {{"statesync.history"},
+             {megabytes, o.state_history_mb},
+             "Megabytes of historical states and indexes that a new node downloads before it takes "
+             "part in the cluster; it fetches a larger history afterwards"},
             {{"emitcheckpoints"},
              {toggle, o.emit_checkpoints},
              "Log GoQuorum's QUORUM-CHECKPOINT lines, which test harnesses read"},

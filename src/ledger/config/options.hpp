@@ -98,8 +98,9 @@ struct NodeOptions {
         members_failed;  ///< Raft ids nobody waits for where all members are needed.
     std::vector<std::string> skipped_blocks;  ///< Hashes of invalid committed blocks, in hex.
     uint64_t state_mb_per_second = 64;        ///< To members that fetch the state.
-    uint64_t state_block_mb = 2;  ///< Newest blocks fetched before this node takes part.
-    std::string raft_log_dir;     ///< Empty: `<datadir>`.
+    uint64_t state_block_mb = 2;     ///< Newest blocks fetched before this node takes part.
+    uint64_t state_history_mb = 16;  ///< A larger history is fetched after this node has joined.
+    std::string raft_log_dir;        ///< Empty: `<datadir>`.
     bool emit_checkpoints = false;
     uint32_t election_timeout_min_ms = 150;
     uint32_t election_timeout_max_ms = 300;

@@ -51,7 +51,7 @@ constexpr cli::Command COMMANDS[] = {
     {"archive verify", "", "LOCATION",
      "Verify that the archive at LOCATION is intact, and report where it is damaged"},
     {"restore", "--from LOCATION --datadir DIR", "",
-     "Create a data directory from an archive by executing every block"},
+     "Create a data directory from an archive's newest snapshot and the blocks after it"},
     {"devnet", "--dir DIR --node HOST:P2PPORT:RAFTPORT…", "",
      "Create the keys, genesis file and member list for a development cluster", false},
     {"statetest", "", "PATH…", "Run Ethereum state tests and blockchain tests", false},

@@ -136,6 +136,13 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "Archive the blocks up to the current head of the node named by --from, then exit");
     add({"archive"}, {"repair"}, {toggle, tool.repair},
         "Fetch the archive's missing and damaged files again, verify the archive and exit");
+    add({"archive"}, {"snapshot-bytes"}, {number, tool.snapshot_bytes},
+        "Write a state snapshot after this many bytes of new blocks; 0 writes none (default: 16 "
+        "MB, "
+        "or the size of the last snapshot if that is larger)");
+    add({"restore"}, {"execute-all"}, {toggle, tool.execute_all},
+        "Execute every block instead of starting from a snapshot, so that the restored node has "
+        "its whole history and does not need the archive afterwards");
     add({"restore"}, {"from"}, {path, tool.archive_location},
         "Location of the archive: a directory or s3://BUCKET/PREFIX");
     add({"restore"}, {"to-block"}, {number, tool.to_block},

@@ -92,6 +92,8 @@ struct ToolOptions {
     std::optional<uint64_t> to_block;
     std::optional<uint64_t> to_time_ns;
     std::optional<uint64_t> if_ends_at;
+    bool execute_all = false;
+    std::optional<uint64_t> snapshot_bytes;
 
     // attach
     std::optional<std::string> script;

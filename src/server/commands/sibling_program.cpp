@@ -1,5 +1,7 @@
 #include <server/commands/sibling_program.hpp>
 
+#include <server/lifecycle/sibling_process.hpp>
+
 #include <fmt/core.h>
 
 #include <fcntl.h>
@@ -10,17 +12,10 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
-#include <filesystem>
 #include <vector>
 
 namespace otento::commands {
 namespace {
-
-std::string path_of(const char* name) {
-    std::error_code error;
-    const std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
-    return error ? std::string(name) : std::string(self.parent_path() / name);
-}
 
 /// Returns a null-terminated argv array that points into `words`.
 std::vector<char*> pointers_to(std::vector<std::string>& words) {
@@ -42,14 +37,14 @@ std::vector<std::string> with_program(const std::string& program,
 }  // namespace
 
 std::string exec_sibling(const char* name, std::span<const std::string> arguments) {
-    const std::string program = path_of(name);
+    const std::string program = lifecycle::sibling_path(name);
     auto words = with_program(program, arguments);
     execvp(program.c_str(), pointers_to(words).data());
     return fmt::format("cannot run {}: {}", program, std::strerror(errno));
 }
 
 ProgramOutput run_sibling(const char* name, std::span<const std::string> arguments) {
-    const std::string program = path_of(name);
+    const std::string program = lifecycle::sibling_path(name);
     std::array<int, 2> ends{};
     if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
         return {.text = std::strerror(errno)};

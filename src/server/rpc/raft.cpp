@@ -139,8 +139,8 @@ void otento_transfer_leadership(Context& context, const Params& params, Reply re
 }
 
 /// All of the node in one answer, for people and scripts: {version, raftId, role, leader, number,
-/// missingBlocks, ready, reason, code, generation, rules}. `leader` is a node id, or null;
-/// missingBlocks counts old blocks that a node that has joined still fetches.
+/// missingBlocks, missingHistory, ready, reason, code, generation, rules}. `leader` is a node id,
+/// or null; missingBlocks counts old blocks that a node that has joined still fetches.
 Answer otento_status(Context& context, const Params&, Writer& out) {
     const Backend& backend = context.backend;
     const Readiness readiness = backend.readiness();
@@ -155,6 +155,7 @@ Answer otento_status(Context& context, const Params&, Writer& out) {
     }
     out.key("number").number(backend.view()->head_number());
     out.key("missingBlocks").number(chain::missing_blocks(*backend.view()));
+    out.key("missingHistory").boolean(backend.view()->missing_history() != 0);
     out.key("ready").boolean(readiness.ready);
     out.key("reason").string(readiness.reason);
     if (!readiness.code.empty()) {

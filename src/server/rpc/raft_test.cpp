@@ -21,17 +21,19 @@ TEST_F(RaftRpcTest, role_and_leader_use_quorums_words) {
 TEST_F(RaftRpcTest, status_says_who_the_node_is_and_whether_it_is_ready) {
     restart({.modules = {"otento"}});
     const std::string identity = R"(,"generation":0,"rules":"0x)" + std::string(64, '0') + "\"}";
-    EXPECT_EQ(call("otento_status"),
-              R"({"version":"Otento/test","raftId":2,"role":"verifier","leader":null,)"
-              R"("number":0,"missingBlocks":0,"ready":true,"reason":"in sync")" +
-                  identity);
+    EXPECT_EQ(
+        call("otento_status"),
+        R"({"version":"Otento/test","raftId":2,"role":"verifier","leader":null,)"
+        R"("number":0,"missingBlocks":0,"missingHistory":false,"ready":true,"reason":"in sync")" +
+            identity);
     backend.leader = ID;
     backend.role = "";
     backend.ready = {.ready = false, .reason = "was removed", .code = "NOT_A_MEMBER"};
-    EXPECT_EQ(call("otento_status"),
-              R"({"version":"Otento/test","raftId":2,"role":"","leader":")" + ID +
-                  R"(","number":0,"missingBlocks":0,"ready":false,"reason":"was removed",)" +
-                  R"("code":"NOT_A_MEMBER")" + identity);
+    EXPECT_EQ(
+        call("otento_status"),
+        R"({"version":"Otento/test","raftId":2,"role":"","leader":")" + ID +
+            R"(","number":0,"missingBlocks":0,"missingHistory":false,"ready":false,"reason":"was removed",)" +
+            R"("code":"NOT_A_MEMBER")" + identity);
 }
 
 TEST_F(RaftRpcTest, cluster_has_the_shape_of_quorum) {

@@ -139,6 +139,7 @@ void LedgerHost::handle(Message& message) {
             [this](Commit& commit) { ledger_.on_committed(std::move(commit.entries)); },
             [this](const ordering::Leadership& now) { ledger_.on_leadership(now); },
             [this](const ProposalRefused& refused) { ledger_.on_proposal_refused(refused.block); },
+            [](const Task& task) { task.run(); },
         },
         message);
 }

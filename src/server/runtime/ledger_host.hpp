@@ -42,6 +42,8 @@ class LedgerHost final : public ordering::OrdererEvents {
     void hinted(Bytes frame);
     /// See consensus::Ledger::await_block.
     void await_block(uint64_t number);
+    /// Runs `task` on the ledger thread, between two blocks. A full inbox drops the task.
+    void post(std::function<void()> task) { (void)inbox_.try_push(Task{std::move(task)}); }
     [[nodiscard]] std::shared_ptr<const consensus::LedgerStatus> status() const {
         return status_.get();
     }
@@ -70,8 +72,11 @@ class LedgerHost final : public ordering::OrdererEvents {
     struct ProposalRefused {
         ordering::Payload block;
     };
+    struct Task {
+        std::function<void()> run;
+    };
     using Message = std::variant<Submit, Refuse, Offered, Awaited, Commit, ordering::Leadership,
-                                 ProposalRefused>;
+                                 ProposalRefused, Task>;
 
     void run();
     void handle(Message& message);

@@ -378,4 +378,26 @@ Result<std::optional<std::string>, SourceFailure> Source::genesis_document() {
     return std::optional(std::move(out));
 }
 
+Result<SnapshotPage, SourceFailure> Source::snapshot_page(uint64_t number,
+                                                          const std::optional<Bytes>& cursor) {
+    const std::string after = cursor ? fmt::format(",\"{}\"", to_hex0x(*cursor)) : "";
+    TRY(const auto document,
+        ask("otento_getSnapshotPage", fmt::format("[\"{}\"{}]", to_quantity(number), after)));
+    if (!document) {
+        return Err(refused(fmt::format(
+            "{} does not serve otento_getSnapshotPage; add otento to its --http.api, or upgrade it",
+            endpoint())));
+    }
+    const auto result = document->root().find("result");
+    const auto hex_field = [&result](std::string_view key) {
+        const auto field = result ? result->find(key) : std::nullopt;
+        return field && field->is_string() ? from_hex(field->text()) : std::nullopt;
+    };
+    auto data = hex_field("data");
+    if (!data) {
+        return Err(refused(fmt::format("{}: the snapshot page has no data", endpoint())));
+    }
+    return SnapshotPage{.data = *std::move(data), .next = hex_field("next")};
+}
+
 }  // namespace otento::follow

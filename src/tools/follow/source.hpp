@@ -52,6 +52,12 @@ struct SourceHead {
     Hash state_root;
 };
 
+/// A result of otento_getSnapshotPage.
+struct SnapshotPage {
+    Bytes data;
+    std::optional<Bytes> next;  ///< The cursor of the next page; empty after the last one.
+};
+
 /// One thread.
 class Source {
   public:
@@ -77,6 +83,9 @@ class Source {
     [[nodiscard]] Result<SourceIdentity, SourceFailure> identity();
     /// The genesis document; empty if it does not tell.
     [[nodiscard]] Result<std::optional<std::string>, SourceFailure> genesis_document();
+    /// Returns a page of the state snapshot of block `number`; the first one without a cursor.
+    [[nodiscard]] Result<SnapshotPage, SourceFailure> snapshot_page(
+        uint64_t number, const std::optional<Bytes>& cursor);
 
     /// "debug_getBlockRlp" and the like; empty before blocks were asked for.
     [[nodiscard]] std::string_view way() const noexcept;
