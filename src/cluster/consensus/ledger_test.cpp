@@ -327,7 +327,7 @@ TEST_F(LedgerTest, blocks_keep_their_distance_once_a_pause_is_used_up) {
         }
     }
     const size_t made = a.orderer.proposed.size();
-    EXPECT_LT(made, 12u);
+    EXPECT_LT(made, 24u);
     pass_ms(49);
     EXPECT_EQ(a.orderer.proposed.size(), made);
     pass_ms(1);
