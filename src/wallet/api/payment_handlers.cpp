@@ -118,8 +118,8 @@ HandlerResult respond_to_submission(Request& request, const payments::Submission
     out.key("id").string(submission.proposal_id);
     out.key("state").string("proposed");
     out.key("failure").string(
-        "the amount exceeds the approval limit (the most that one administrator may mint or burn "
-        "alone); a second administrator must approve it");
+        "together with your operations of the last 24 hours, the amount exceeds the approval limit "
+        "(see /api/admin/usage); a second administrator must approve it");
     net::HttpResponse response = json(out.end_object().take());
     response.status = 202;
     return response;

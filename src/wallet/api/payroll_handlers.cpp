@@ -208,7 +208,8 @@ net::HttpResponse run_response(sql::Database& database, const payments::PayrollR
     out.key("again").boolean(run.repeated);
     out.key("id").string(batch.proposal_id);
     out.key("failure").string(
-        is_proposed ? "the total exceeds the approval limit; a second administrator must approve it"
+        is_proposed ? "together with your operations of the last 24 hours, the total exceeds the "
+                      "approval limit; a second administrator must approve it"
         : batch.state == PayrollBatch::State::failed
             ? "some lines were not paid; /api/admin/payrolls/batch gives the reasons, and "
               "repeating this request retries them"

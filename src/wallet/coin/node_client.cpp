@@ -337,6 +337,7 @@ Result<std::vector<std::optional<Receipt>>, std::string> NodeClient::receipts(
 Result<std::vector<TransactionState>, std::string> NodeClient::transaction_states(
     std::span<const SentTransaction> transactions) {
     // The calls for one transaction are in one batch, so one node answers them all.
+    size_t done = 0;
     return for_each<TransactionState>(
         transactions.size(),
         [&](Batch& batch, size_t i) {
@@ -344,13 +345,19 @@ Result<std::vector<TransactionState>, std::string> NodeClient::transaction_state
             batch.add("eth_getTransactionReceipt", {to_hex0x(transactions[i].hash)});
             batch.add("eth_blockNumber");
         },
-        [](const Responses& responses, size_t first) -> Result<TransactionState, std::string> {
+        [&](const Responses& responses, size_t first) -> Result<TransactionState, std::string> {
             TRY(const Value nonce, responses.result(first));
-            TRY(const Value receipt, responses.result(first + 1));
             TRY(const Value latest, responses.result(first + 2));
-            return TransactionState{.next_nonce = quantity(nonce.text()),
-                                    .receipt = receipt_of(receipt),
-                                    .head = quantity(latest.text())};
+            TransactionState out{.next_nonce = quantity(nonce.text()),
+                                 .head = quantity(latest.text())};
+            const bool nonce_is_used = out.next_nonce > transactions[done++].nonce;
+            // A node that is still fetching its history cannot look up an unknown hash. No block
+            // has the transaction while its nonce is unused, so that error does not matter then.
+            if (nonce_is_used || !responses.error(first + 1)) {
+                TRY(const Value receipt, responses.result(first + 1));
+                out.receipt = receipt_of(receipt);
+            }
+            return out;
         });
 }
 

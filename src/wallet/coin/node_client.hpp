@@ -26,6 +26,7 @@ struct Receipt {
 struct SentTransaction {
     Address sender{};
     Hash hash{};
+    uint64_t nonce = 0;
 };
 
 /// What one node knows about a transaction.

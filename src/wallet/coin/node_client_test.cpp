@@ -11,31 +11,59 @@
 namespace otento::coin {
 namespace {
 
+/// Starts a server with geth's limit of 5 MiB for a request. `outcome_of` receives the method of
+/// each call, and returns the "result" or "error" member of its response.
+std::unique_ptr<net::HttpServer> start_node(
+    std::function<std::string(std::string_view)> outcome_of) {
+    return *net::HttpServer::start(
+        {.port = 0, .body_bytes_max = size_t{5} << 20, .virtual_hosts = {"*"}},
+        [outcome = std::move(outcome_of)](const net::HttpRequest& request,
+                                          const net::HttpRespond& respond) {
+            const auto document = jsonrpc::parse(request.body);
+            std::vector<std::string> results;
+            for (const jsonrpc::Value call : document->root()) {
+                results.push_back(fmt::format(R"({{"jsonrpc":"2.0","id":{},{}}})",
+                                              jsonrpc::number_of<uint64_t>(call, "id"),
+                                              outcome(jsonrpc::text_of(call, "method"))));
+            }
+            respond({.body = fmt::format("[{}]", fmt::join(results, ","))});
+        });
+}
+
+NodeClient client_of(const net::HttpServer& node) {
+    return NodeClient({fmt::format("http://127.0.0.1:{}", node.port())}, 120'000);
+}
+
+TEST(NodeClient, needs_the_history_only_for_a_transaction_whose_nonce_is_used) {
+    const auto node = start_node([](std::string_view method) {
+        return method == "eth_getTransactionReceipt"
+                   ? R"("error":{"code":4444,"message":"still fetching its history"})"
+                   : R"("result":"0x5")";
+    });
+    NodeClient client = client_of(*node);
+    std::vector<SentTransaction> sent{{.nonce = 5}, {.nonce = 6}};
+    const auto states = client.transaction_states(sent);
+    ASSERT_TRUE(states) << states.error();
+    EXPECT_FALSE(states->front().receipt);
+    sent.push_back({.nonce = 4});
+    EXPECT_EQ(client.transaction_states(sent).error(), "still fetching its history");
+    node->stop(0);
+}
+
 TEST(NodeClient, splits_large_transactions_into_requests_that_a_node_accepts) {
     std::atomic<size_t> calls = 0;
-    const auto accept_all = [&](const net::HttpRequest& request, const net::HttpRespond& respond) {
-        const auto document = jsonrpc::parse(request.body);
-        std::vector<std::string> results;
-        for (const jsonrpc::Value call : document->root()) {
-            results.push_back(fmt::format(R"({{"jsonrpc":"2.0","id":{},"result":"0x"}})",
-                                          jsonrpc::number_of<uint64_t>(call, "id")));
-        }
-        calls += results.size();
-        respond({.body = fmt::format("[{}]", fmt::join(results, ","))});
-    };
-    // 5 MiB is the default limit of geth and of Otento.
-    const auto node = net::HttpServer::start(
-        {.port = 0, .body_bytes_max = size_t{5} << 20, .virtual_hosts = {"*"}}, accept_all);
-    ASSERT_TRUE(node);
-
+    const auto node = start_node([&](std::string_view) {
+        ++calls;
+        return R"("result":"0x")";
+    });
     // Granting 50,000 allowances takes 200 transactions of 26 KB each.
     const std::vector<std::string> transactions(200, "0x" + std::string(52'000, 'a'));
-    NodeClient client({fmt::format("http://127.0.0.1:{}", (*node)->port())}, 120'000);
+    NodeClient client = client_of(*node);
     const auto errors = client.send(transactions);
     ASSERT_TRUE(errors) << errors.error();
     EXPECT_EQ(*errors, std::vector<std::string>(transactions.size()));
     EXPECT_EQ(calls, transactions.size());
-    (*node)->stop(0);
+    node->stop(0);
 }
 
 }  // namespace

@@ -206,7 +206,8 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
             const std::string_view item = std::string_view(list).substr(at, end - at);
             sent.push_back(
                 {.sender = fixed_from_hex<20>(rows[i].text(0)).value_or(Address{}),
-                 .hash = fixed_from_hex<32>(item.substr(0, item.find('='))).value_or(Hash{})});
+                 .hash = fixed_from_hex<32>(item.substr(0, item.find('='))).value_or(Hash{}),
+                 .nonce = static_cast<uint64_t>(rows[i].number(1))});
             candidates.push_back(
                 {.row = i, .amount = stored_amount(item.substr(item.find('=') + 1))});
         }

@@ -12,7 +12,7 @@ inline constexpr ErrorCode INVALID_REQUEST{
 inline constexpr ErrorCode INVALID_AMOUNT{
     "INVALID_AMOUNT",
     "The amount is missing, zero, negative, ambiguous or has too many decimal places.",
-    "Send a positive decimal number without thousands separators, such as 1234.50."};
+    "Send a positive decimal number with a decimal point, such as 1234.50."};
 inline constexpr ErrorCode INVALID_CSV{
     "INVALID_CSV",
     "The uploaded CSV file or workbook cannot be read, is ambiguous, lacks a column or has an "

@@ -225,7 +225,7 @@ Outcome<void> Indexer::rewind(uint64_t lost, LedgerChanges& changes) {
     changes.next_block = reported_next_ = std::min(reported_next_, first_lost);
     changes.notice = fmt::format(
         "the ledger no longer has block {} as the wallet saw it, so it was restored; the wallet "
-        "reads it again from block {} and sends {} payments again",
+        "reads it again from block {} and sends the payments of those blocks again (count: {})",
         lost, first_lost, reopened);
     return {};
 }

@@ -226,7 +226,8 @@ Outcome<void> Sender::check(const std::vector<const Listed*>& listed) {
     TRY(auto payments, load(listed));
     std::vector<coin::SentTransaction> sent;
     for (const PendingPayment& payment : payments) {
-        sent.push_back({.sender = payment.sender, .hash = payment.transaction});
+        sent.push_back(
+            {.sender = payment.sender, .hash = payment.transaction, .nonce = payment.nonce});
         tracked_[payment.transaction].due_ms = now_ms() + INDEX_WAIT_MS;
     }
     TRY(const auto states, from_node(services_.node.transaction_states(sent)));
