@@ -5,6 +5,7 @@
 #include <common/base/hex.hpp>
 #include <fleet/cloud/task_policy.hpp>
 #include <fleet/fleet_commands/task_services.hpp>
+#include <fleet/machine/fleet_file.hpp>
 #include <fleet/machine/process.hpp>
 #include <fleet/reconcile/node_state.hpp>
 
@@ -32,25 +33,6 @@ constexpr uint32_t PROTECTION_MINUTES = 15;
 constexpr uint64_t PROTECTION_RENEWAL_S = 120;
 constexpr int RESTORE_TRIES_MAX = 3;
 constexpr int CRASHES_MAX = 3;  // Without the node becoming ready in between.
-
-/// Replaces the file at `path` atomically. Only its owner can read the new file.
-Done write_file(const std::string& path, BytesView content) {
-    const std::string temporary = path + ".new";
-    std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
-    std::error_code error;
-    fs::permissions(temporary, fs::perms::owner_read | fs::perms::owner_write, error);
-    file.write(reinterpret_cast<const char*>(content.data()),
-               static_cast<std::streamsize>(content.size()));
-    file.close();
-    if (file) {
-        fs::rename(temporary, path, error);
-    }
-    return file && !error
-               ? Done{}
-               : Err(fmt::format(
-                     "cannot write the file {}: check its directory's permissions and free space",
-                     path));
-}
 
 void log_failure(const Done& done) {
     if (!done) {
@@ -88,9 +70,9 @@ class NodeTask {
             fmt::format("running as ECS task {} at {}", identity_.id(), identity_.host));
         std::error_code error;
         fs::create_directories(settings_.folder, error);
-        TRY_VOID(write_file(settings_.folder + "/operators",
-                            bytes_of(to_hex(cloud::operator_secret(settings_.fleet.token)))));
-        TRY_VOID(write_file(cloud::token_file(settings_), bytes_of(settings_.fleet.token)));
+        TRY_VOID(machine::replace_file(settings_.folder + "/operators",
+                                       to_hex(cloud::operator_secret(settings_.fleet.token))));
+        TRY_VOID(machine::replace_file(cloud::token_file(settings_), settings_.fleet.token));
         TRY_VOID(fetch_genesis());
         TRY_VOID(look_for_cluster());
         if (!is_restoring() && node_.pid == 0) {
@@ -121,7 +103,7 @@ class NodeTask {
         for (int tries = 0;; ++tries) {
             const auto document = aws_.genesis();
             if (document) {
-                return write_file(cloud::genesis_file(settings_), *document);
+                return machine::replace_file(cloud::genesis_file(settings_), as_text(*document));
             }
             if (tries % 6 == 0) {
                 print_task_line(document.error());
@@ -134,7 +116,7 @@ class NodeTask {
     }
 
     Done start_node() {
-        TRY_VOID(write_file(cloud::presented_token_file(settings_), bytes_of(presented_token_)));
+        TRY_VOID(machine::replace_file(cloud::presented_token_file(settings_), presented_token_));
         cloud::TaskSettings settings = settings_;
         // A node at block 0 would take the archive that it restored for a reason not to bootstrap.
         if (restored_ && restored_->archive.number == 0) {
@@ -263,7 +245,7 @@ class NodeTask {
         for (const reconcile::Entry& entry : *peers) {
             names += fmt::format("{}:{}\n", entry.p2p_address.host, entry.p2p_address.port);
         }
-        log_failure(write_file(cloud::peer_list_file(settings_), bytes_of(names)));
+        log_failure(machine::replace_file(cloud::peer_list_file(settings_), names));
         if (is_ready()) {
             withdraw_request();
             return {};
@@ -365,7 +347,7 @@ class NodeTask {
         kill_child(node_);
         std::error_code error;
         fs::remove_all(datadir_, error);
-        TRY_VOID(write_file(cloud::restore_marker(datadir_), {}));
+        TRY_VOID(machine::replace_file(cloud::restore_marker(datadir_), {}));
         restored_ = std::move(request);
         restore_tries_ = 0;
         report_.problem.clear();
