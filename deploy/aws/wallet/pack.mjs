@@ -1,6 +1,8 @@
 // Prints the deployable CloudFormation template: template.yaml with the GraphQL schema and one resolver per field inlined.
 //
 //   node deploy/aws/wallet/pack.mjs > otento-wallet.yaml
+//
+// The result exceeds 51,200 bytes, so `aws cloudformation deploy` needs --s3-bucket.
 import { readFileSync } from 'node:fs';
 
 /** @param {string} name */
@@ -15,7 +17,6 @@ const fieldsOf = (type) => {
     const body = new RegExp(`^type ${type} \\{\\n(.*?)^\\}`, 'ms').exec(schema)?.[1] ?? '';
     return [...body.matchAll(/^ {2}(\w+)/gm)].map(([, field]) => ({ type, field }));
 };
-// Each resolver takes one line, because CloudFormation accepts only 51,200 bytes without a bucket.
 const resolvers = [...fieldsOf('Query'), ...fieldsOf('Mutation')].map(({ type, field }) =>
     `\n  ${type}${field[0].toUpperCase()}${field.slice(1)}: {Type: "AWS::AppSync::Resolver", DependsOn: Schema, Properties: {`
     + `ApiId: !GetAtt Api.ApiId, TypeName: ${type}, FieldName: ${field}, DataSourceName: !GetAtt Wallet.Name, `

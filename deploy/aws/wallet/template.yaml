@@ -63,6 +63,15 @@ Parameters:
     Default: https://truststore.pki.rds.amazonaws.com/global/global-bundle.pem
     AllowedPattern: "^$|^https://.+"
     Description: URL of the CA certificates that verify the database; if it is empty, the connection is encrypted but not verified
+  DatabasePasswordVersion:
+    Type: String
+    Default: "1"
+    AllowedPattern: "[0-9]{1,4}"
+    Description: Raise this number to generate a new password for the wallet's database role and to replace all tasks
+  DatabaseClientImage:
+    Type: String
+    Default: public.ecr.aws/docker/library/postgres:17-alpine
+    Description: Image with psql 15 or later, which sets up the wallet's database role. It receives the master password, so pin it by digest
   ProtectDatabase:
     Type: String
     Default: "true"
@@ -162,7 +171,13 @@ Resources:
             Resource: "*"
           - Effect: Allow
             Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }
-            Action: ["kms:Encrypt", "kms:Decrypt"]
+            Action: "kms:Encrypt"
+            Resource: "*"
+            Condition: { StringEquals: { "aws:PrincipalTag/otento-wallet": "true", "kms:EncryptionContext:otento-wallet": master-key } }
+          # This statement requires no context, because release ec390ea encrypted its master key without one.
+          - Effect: Allow
+            Principal: { AWS: !Sub "arn:${AWS::Partition}:iam::${AWS::AccountId}:root" }
+            Action: "kms:Decrypt"
             Resource: "*"
             Condition: { StringEquals: { "aws:PrincipalTag/otento-wallet": "true" } }
 
@@ -186,10 +201,16 @@ Resources:
       VpcId: !Ref Vpc
       SecurityGroupIngress: [{ SourceSecurityGroupId: !Ref WalletGroup, IpProtocol: tcp, FromPort: 5432, ToPort: 5432 }]
 
+  # DatabasePassword belongs to the master user. The wallet's container receives only WalletPassword.
   DatabasePassword:
     Type: AWS::SecretsManager::Secret
     Properties:
       GenerateSecretString: { PasswordLength: 40, ExcludePunctuation: true }
+  WalletPassword:
+    Type: AWS::SecretsManager::Secret
+    Properties:
+      # CloudFormation generates a new value whenever this property changes. The version is in it only for that reason.
+      GenerateSecretString: { PasswordLength: 40, ExcludePunctuation: true, ExcludeCharacters: !Ref DatabasePasswordVersion }
   DatabaseSubnets:
     Type: AWS::RDS::DBSubnetGroup
     Properties:
@@ -327,7 +348,7 @@ Resources:
           Image: !Ref Image
           PortMappings: [{ ContainerPort: 8600 }]
           MountPoints: [{ SourceVolume: certificates, ContainerPath: /certificates, ReadOnly: true }]
-          DependsOn: !If [TrustsDatabase, !Ref AWS::NoValue, [{ ContainerName: certificates, Condition: SUCCESS }]]
+          DependsOn: [{ ContainerName: database-role, Condition: SUCCESS }]
           # With --init, the first task to start deploys the coin.
           Command:
             - serve
@@ -342,7 +363,7 @@ Resources:
             - !Sub ["kms:${Key}", { Key: !If [OwnsMasterKey, !Ref MasterKey, !Ref ExistingMasterKey] }]
             - --database
             - !Sub
-              - "postgres://wallet@${Database.Endpoint.Address}/wallet?sslmode=${Mode}"
+              - "postgres://wallet_app@${Database.Endpoint.Address}/wallet?sslmode=${Mode}"
               - Mode: !If [TrustsDatabase, require, "verify-full&sslrootcert=/certificates/rds.pem"]
             - --nodes
             - !Ref Ledger
@@ -360,7 +381,42 @@ Resources:
             - coin-office
             - --auditors
             - coin-audit
-          Secrets: [{ Name: PGPASSWORD, ValueFrom: !Ref DatabasePassword }]
+          Secrets: [{ Name: PGPASSWORD, ValueFrom: !Ref WalletPassword }]
+          LogConfiguration:
+            LogDriver: awslogs
+            Options: { awslogs-group: !Ref Logs, awslogs-region: !Ref AWS::Region, awslogs-stream-prefix: wallet }
+        # This container creates the role wallet_app, which owns the wallet's tables and has no other privileges. It also passes
+        # on the tables that the master user created. The master user is a member of the role, so older tasks keep working.
+        - Name: database-role
+          Image: !Ref DatabaseClientImage
+          Essential: false
+          MountPoints: [{ SourceVolume: certificates, ContainerPath: /certificates, ReadOnly: true }]
+          DependsOn: !If [TrustsDatabase, !Ref AWS::NoValue, [{ ContainerName: certificates, Condition: SUCCESS }]]
+          Command:
+            - sh
+            - -c
+            - |
+              psql --no-psqlrc --quiet --set ON_ERROR_STOP=1 --output /dev/null "$DATABASE" <<'SQL'
+              SET search_path = pg_catalog;
+              SELECT pg_advisory_lock(hashtext('otento-wallet role'));
+              SELECT 'CREATE ROLE wallet_app LOGIN' WHERE to_regrole('wallet_app') IS NULL \gexec
+              SELECT 'GRANT wallet_app TO CURRENT_USER' WHERE NOT pg_has_role('wallet_app', 'USAGE') \gexec
+              \getenv password WALLET_PASSWORD
+              ALTER ROLE wallet_app PASSWORD :'password';
+              GRANT USAGE, CREATE ON SCHEMA public TO wallet_app;
+              SELECT format('ALTER TABLE public.%I OWNER TO wallet_app', tablename) FROM pg_tables
+                  WHERE schemaname = 'public' AND tableowner = current_user \gexec
+              SELECT format('ALTER FUNCTION %s OWNER TO wallet_app', oid::regprocedure) FROM pg_proc
+                  WHERE pronamespace = 'public'::regnamespace AND pg_get_userbyid(proowner) = current_user \gexec
+              SQL
+          Environment:
+            - Name: DATABASE
+              Value: !Sub
+                - "postgres://wallet@${Database.Endpoint.Address}/wallet?sslmode=${Mode}"
+                - Mode: !If [TrustsDatabase, require, "verify-full&sslrootcert=/certificates/rds.pem"]
+            # No program reads this variable. A new value makes ECS replace the tasks, and new tasks set the new password.
+            - { Name: PASSWORD_VERSION, Value: !Ref DatabasePasswordVersion }
+          Secrets: [{ Name: PGPASSWORD, ValueFrom: !Ref DatabasePassword }, { Name: WALLET_PASSWORD, ValueFrom: !Ref WalletPassword }]
           LogConfiguration:
             LogDriver: awslogs
             Options: { awslogs-group: !Ref Logs, awslogs-region: !Ref AWS::Region, awslogs-stream-prefix: wallet }
@@ -387,7 +443,7 @@ Resources:
         - PolicyName: password
           PolicyDocument:
             Version: "2012-10-17"
-            Statement: [{ Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: !Ref DatabasePassword }]
+            Statement: [{ Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: [!Ref DatabasePassword, !Ref WalletPassword] }]
   WalletRole:
     Type: AWS::IAM::Role
     Properties:

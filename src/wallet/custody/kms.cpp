@@ -21,6 +21,9 @@ namespace otento::custody {
 namespace {
 
 constexpr aws::ServiceName KMS{"kms", "KMS", "TrentService"};
+/// The encryption context of the master key. KMS authenticates it with the ciphertext and records
+/// it in CloudTrail. Stored ciphertexts and the key policy of the wallet's template depend on it.
+constexpr std::string_view MASTER_KEY_CONTEXT = R"({"otento-wallet":"master-key"})";
 /// The DER bytes that precede the curve point in a secp256k1 SubjectPublicKeyInfo (RFC 5480).
 constexpr std::array<uint8_t, 24> KEY_PREFIX{0x30, 0x56, 0x30, 0x10, 0x06, 0x07, 0x2a, 0x86,
                                              0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x05, 0x2b,
@@ -29,6 +32,13 @@ constexpr std::array<uint8_t, 24> KEY_PREFIX{0x30, 0x56, 0x30, 0x10, 0x06, 0x07,
 uint256 number_of_bignum(const BIGNUM* number) {
     Bytes bytes(32);
     return BN_bn2binpad(number, bytes.data(), 32) == 32 ? uint256::from_be(bytes) : uint256{};
+}
+
+Result<Bytes, std::string> with_kms_message(Result<Bytes, aws::Failure> result) {
+    if (!result) {
+        return Err(std::string(result.error().text));
+    }
+    return *std::move(result);
 }
 
 class KmsKey final : public DeviceKey {
@@ -54,7 +64,7 @@ class KmsKey final : public DeviceKey {
 
     Result<crypto::PublicKey, std::string> public_key() override {
         if (!point_) {
-            TRY(const Bytes der, call_kms("GetPublicKey", {}, "PublicKey"));
+            TRY(const Bytes der, with_kms_message(call_kms("GetPublicKey", {}, "PublicKey")));
             TRY(point_, read_kms_key(der));
         }
         return *point_;
@@ -62,35 +72,43 @@ class KmsKey final : public DeviceKey {
 
     Result<crypto::Signature, std::string> sign(const Hash& digest) override {
         TRY(const crypto::PublicKey point, public_key());
-        TRY(const Bytes der, call_kms("Sign",
-                                      {{"Message", to_base64(digest)},
-                                       {"MessageType", "DIGEST"},
-                                       {"SigningAlgorithm", "ECDSA_SHA_256"}},
-                                      "Signature"));
+        TRY(const Bytes der, with_kms_message(call_kms("Sign",
+                                                       {{"Message", to_base64(digest)},
+                                                        {"MessageType", "DIGEST"},
+                                                        {"SigningAlgorithm", "ECDSA_SHA_256"}},
+                                                       "Signature")));
         return read_kms_signature(der, digest, point);
     }
 
     Result<Bytes, std::string> seal(BytesView plain) override {
-        return call_kms("Encrypt", {{"Plaintext", to_base64(plain)}}, "CiphertextBlob");
+        return with_kms_message(call_kms("Encrypt", {{"Plaintext", to_base64(plain)}},
+                                         "CiphertextBlob", MASTER_KEY_CONTEXT));
     }
     Result<Bytes, std::string> open(BytesView sealed) override {
-        return call_kms("Decrypt", {{"CiphertextBlob", to_base64(sealed)}}, "Plaintext");
+        const aws::Pairs members{{"CiphertextBlob", to_base64(sealed)}};
+        auto plain = call_kms("Decrypt", members, "Plaintext", MASTER_KEY_CONTEXT);
+        // Release ec390ea encrypted its master keys without a context.
+        if (!plain && plain.error().code == "InvalidCiphertextException") {
+            plain = call_kms("Decrypt", members, "Plaintext");
+        }
+        return with_kms_message(std::move(plain));
     }
 
   private:
     /// Calls a KMS operation on this key and returns the base64-decoded response field `wanted`.
-    Result<Bytes, std::string> call_kms(std::string_view operation, const aws::Pairs& members,
-                                        std::string_view wanted) {
+    /// `context` is the encryption context as a JSON object, or empty for none.
+    Result<Bytes, aws::Failure> call_kms(std::string_view operation, const aws::Pairs& members,
+                                         std::string_view wanted, std::string_view context = {}) {
         jsonrpc::Writer body;
         body.begin_object().key("KeyId").string(key_);
         for (const auto& [name, value] : members) {
             body.key(name).string(value);
         }
-        const auto response = service_.call(operation, body.end_object().take());
-        return response
-                   ? Result<Bytes, std::string>(
-                         from_base64(jsonrpc::text_of(response->root(), wanted)).value_or(Bytes{}))
-                   : Err(std::string(response.error().text));
+        if (!context.empty()) {
+            body.key("EncryptionContext").raw(context);
+        }
+        TRY(const auto response, service_.call(operation, body.end_object().take()));
+        return from_base64(jsonrpc::text_of(response.root(), wanted)).value_or(Bytes{});
     }
 
     const std::string key_;
