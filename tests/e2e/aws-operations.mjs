@@ -15,7 +15,7 @@ import { logInAs } from './wallet/wallet.mjs';
 
 const options = parseOptions({ scenarios: 'disasters', seeds: '', events: 4 });
 
-/** Starts a demo wallet behind the load balancer, and returns a function that makes one payment and returns the balance. */
+/** Starts a demo wallet behind the load balancer, and returns a function that makes one payment and checks all earlier ones. */
 async function startWallet(account, children) {
     const [port] = await freePorts(1);
     const [program, url] = [join(account.programs, 'otento-wallet'), `http://127.0.0.1:${port}`];
@@ -24,12 +24,13 @@ async function startWallet(account, children) {
     const log = openSync(join(account.dir, 'wallet.log'), 'a');
     children.push(spawn(program, ['serve', ...flags, '--listen', `127.0.0.1:${port}`], { stdio: ['ignore', log, log], env: account.cloud.env }));
     const { people } = await until('the wallet serves', async () => (await fetch(`${url}/api/start`)).json());
-    const [payer, payee] = await Promise.all(people.slice(-2).map((user) => logInAs(url, user)));
+    const [admin, payer, payee] = await Promise.all([people[0], ...people.slice(-2)].map((user) => logInAs(url, user)));
     const before = await payee.balance();
     let payments = 0;
     return async () => {
         assert.equal((await payer.settle(payee, '1', `payment-${++payments}`)).state, 'done');
         await until('the payee has each payment once', async () => await payee.balance() === before + payments);
+        await until('the audit agrees', async () => (await admin.get('/api/audit')).agrees);
     };
 }
 
@@ -54,11 +55,16 @@ const SCENARIOS = {
         step('the same command again changes nothing', () => operations.repeatCreation());
         step('the join token is rotated', () => operations.rotateToken());
         step('a survivor outlives two hours without a majority, and the ledger continues', () => operations.loseMajority());
-        step('after the loss of all tasks, the waiting tasks restore in place and the wallet keeps paying', async () => {
+        step('after the loss of all tasks, the waiting tasks restore in place and the wallet repeats a lost payment', async () => {
             const pay = await startWallet(account, children);
             await pay();
             await operations.payer.progress();  // The archive then has the wallet's payment too.
-            await operations.loseAllTasks();
+            let before;
+            const restored = await operations.loseAllTasks(async () => {
+                before = Number(await call(account.balancer.url, 'eth_blockNumber'));
+                await pay();
+            });
+            assert.ok(restored <= before, 'the archive lacked the second payment');
             await pay();
         });
         step('the stack is deleted and keeps its archive', () => operations.delete());

@@ -17,6 +17,9 @@ const EVENT_SOURCE = 'test.ecs';  // The emulator, like AWS, rejects events that
 const MODELLED = ['DesiredCount', 'MinimumHealthyPercent', 'MaximumPercent', 'HealthCheckGracePeriodSeconds',
     'AvailabilityZoneRebalancing', 'Rollback', 'HealthCheckPath'];
 
+/** The bytes of the Lambda package, which all accounts of this process share. */
+let functionPackage = null;
+
 const textsOf = (xml, tag) => [...xml.matchAll(new RegExp(`<${tag}>(.*?)</${tag}>`, 'gs'))].map(([, text]) => text);
 const pairsOf = (xml, key, value) => Object.fromEntries(xml.split('<member>').filter((part) => part.includes(`<${key}>`))
     .map((part) => [textsOf(part, key)[0], textsOf(part, value)[0]]));
@@ -45,6 +48,7 @@ export class Account {
     /** The folders of programs that stand for images, by tag. Other tags use the programs under test. */
     images = {};
     #shells = new Set();
+    #changingShells = 0;
     #version = null;
     #closed = false;
 
@@ -68,7 +72,7 @@ export class Account {
         account.cloudFormation = await startGate(account.cloud.url, () => until('the stack has settled', async () =>
             !/(CREATE|UPDATE|DELETE|CLEANUP)_IN_PROGRESS/.test(await account.#describeStack()) || sleep(200), 20).catch(() => {}));
         account.ecs.env = { ...account.cloud.env, ...ports, AWS_ENDPOINT_URL_S3: account.s3.url,
-            AWS_ENDPOINT_URL_EVENTBRIDGE: account.events.url, OTENTO_REPORT_SECONDS: 5 };
+            AWS_ENDPOINT_URL_EVENTBRIDGE: account.events.url, OTENTO_REPORT_SECONDS: 10 };
         return account;
     }
 
@@ -79,15 +83,20 @@ export class Account {
             copyFileSync(join(ROOT, file), join(this.checkout, file));
         }
         this.useTemplate(TEMPLATE);
-        const packed = await run(join(ROOT, 'deploy/aws/pack-function'),
-            [join(this.programs, 'otento-fleet'), join(this.checkout, 'build/package/otento-fleet.zip')], { timeout: 300_000 });
-        check(packed.code === 0, packed.stderr);
+        const zip = join(this.checkout, 'build/package/otento-fleet.zip');
+        if (functionPackage) {
+            writeFileSync(zip, functionPackage);
+        } else {
+            const packed = await run(join(ROOT, 'deploy/aws/pack-function'), [join(this.programs, 'otento-fleet'), zip], { timeout: 300_000 });
+            check(packed.code === 0, packed.stderr);
+            functionPackage = readFileSync(zip);
+        }
         await this.cloud.ready();
         const [vpc] = textsOf(await this.cloud.query('ec2', 'CreateVpc', { CidrBlock: '10.0.0.0/16' }), 'vpcId');
         const subnets = await Promise.all([1, 2, 3].map(async (n) =>
             textsOf(await this.cloud.query('ec2', 'CreateSubnet', { VpcId: vpc, CidrBlock: `10.0.${n}.0/24` }), 'subnetId')[0]));
         this.variables = { VPC: vpc, SUBNETS: subnets.join(), FILES: 'files', REGISTRY: 'registry.example' };
-        this.#repeat(() => this.refresh());
+        this.#repeat(async () => this.#changingShells > 0 && this.refresh());
         this.#repeat(() => this.#checkTargets());
     }
 
@@ -123,13 +132,20 @@ export class Account {
 
     /** Runs shell commands that must succeed, lets the model see their effect, and returns their output. */
     async shell(script, variables) {
-        const { code, stdout, stderr } = await this.tryShell(script, variables);
-        check(code === 0, `${script}\nexited with ${code}:\n${stdout}${stderr}`);
+        this.#changingShells++;
+        const stdout = await this.read(script, variables).finally(() => this.#changingShells--);
         await this.refresh();
         return stdout;
     }
 
-    async explain() { return JSON.parse(await this.shell(`otento-fleet explain ${this.stack} --json`)); }
+    /** Runs shell commands that must succeed and do not change the stack, and returns their output. */
+    async read(script, variables) {
+        const { code, stdout, stderr } = await this.tryShell(script, variables);
+        check(code === 0, `${script}\nexited with ${code}:\n${stdout}${stderr}`);
+        return stdout;
+    }
+
+    async explain() { return JSON.parse(await this.read(`otento-fleet explain ${this.stack} --json`)); }
     async readSecret(id) { return (await this.cloud.json('secretsmanager', 'secretsmanager.GetSecretValue', { SecretId: id })).SecretString; }
     urlOf(task) { return `http://${task.host}:${this.ports.OTENTO_HTTP_PORT}`; }
 

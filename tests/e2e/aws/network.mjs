@@ -15,6 +15,15 @@ export async function readBody(request) {
     return Buffer.concat(chunks);
 }
 
+/** Sends a request and returns { ok, text }. This takes a fraction of the CPU time of fetch(). */
+export function send(url, { method = 'GET', headers, body, timeout = 120_000 } = {}) {
+    return new Promise((resolve, reject) => {
+        const request = httpRequest(url, { method, headers, timeout }, (reply) =>
+            readBody(reply).then((bytes) => resolve({ ok: reply.statusCode < 300, text: bytes.toString() }), reject));
+        request.on('timeout', () => request.destroy(new Error(`${url} did not respond`))).on('error', reject).end(body);
+    });
+}
+
 function forward(request, response, url) {
     if (!url) {
         request.resume();
@@ -48,8 +57,7 @@ export async function startBalancer() {
         const choices = balancer.healthy.length > 0 ? balancer.healthy : balancer.targets;
         forward(request, response, choices[turn++ % choices.length]);
     });
-    const passes = (url) => fetch(url, { signal: AbortSignal.timeout(5000) })
-        .then(async (reply) => await reply.text() && reply.ok).catch(() => false);
+    const passes = (url) => send(url, { timeout: 5000 }).then(({ ok }) => ok, () => false);
     return Object.assign(balancer, { targets: [], healthy: [], async check(targets, path) {
         const results = await Promise.all(targets.map((target) => passes(target + path)));
         Object.assign(balancer, { targets, healthy: targets.filter((_, i) => results[i]) });

@@ -48,7 +48,7 @@ export class Operations {
         return until(`the stack's state is ${state}`, async () => {
             const explained = await this.account.explain();
             if (explained.state === state) return explained;
-            await sleep(1000);
+            await sleep(2000);
             throw new Error(explained.summary);
         }, WAIT_SECONDS);
     }
@@ -69,13 +69,13 @@ export class Operations {
     async archiveHead() {
         // The command can fail while the archiver merges files.
         return Number(await until('the archive is readable',
-            () => this.account.shell(`otento archive head s3://${this.account.outputs.ArchiveBucket}/ledger`)));
+            () => this.account.read(`otento archive head s3://${this.account.outputs.ArchiveBucket}/ledger`)));
     }
 
     /** Waits until the archive has every transaction that is confirmed now. */
     async archived() {
         const { number } = this.payer.confirmed.at(-1);
-        await until(`the archive has block ${number}`, async () => await this.archiveHead() >= number || sleep(500), WAIT_SECONDS);
+        await until(`the archive has block ${number}`, async () => await this.archiveHead() >= number || sleep(1500), WAIT_SECONDS);
     }
 
     upload() { return this.account.shell(deployPage('Prepare', 2)); }
@@ -191,10 +191,14 @@ export class Operations {
         return recovered.code === 0 ? 'recovered' : 'restored';
     }
 
-    async loseAllTasks() {
+    /** Loses all tasks. If `unarchived` is given, it runs last, and the archive does not get the blocks that it causes. */
+    async loseAllTasks(unarchived) {
         await this.archived();
         const guaranteed = await this.archiveHead();
+        this.account.s3.available = !unarchived;
+        await unarchived?.();
         this.ecs.running().forEach((task) => this.ecs.kill(task));
+        this.account.s3.available = true;
         const { archiveBlock } = await this.state('all-lost');
         assert.ok(archiveBlock >= guaranteed);
         this.payer.allowLossAfter(archiveBlock);
@@ -202,6 +206,7 @@ export class Operations {
         await this.account.shell(operatePage('Restore after all nodes are lost'));
         await this.settle();
         assert.deepEqual([this.#ids(), this.ecs.settings.revision], [ids, revision], 'the waiting tasks restored in place');
+        return archiveBlock;
     }
 
     /**

@@ -11,7 +11,8 @@ import { readBody, serve } from './network.mjs';
 import { afterHealthCheck, failureThreshold, isListed, isLive, isSteady, nextAction } from './scheduler.mjs';
 
 const TICK_MS = 1000;
-const SKIP_STEP_SECONDS = 120;
+const EARLY_CHECK_SECONDS = 2;
+const SKIP_STEP_SECONDS = 600;
 const ARN_PREFIX = 'arn:aws:ecs:us-east-1:000000000000';
 
 export class Service {
@@ -111,16 +112,28 @@ export class Service {
         return task.started;
     }
 
-    /** Runs the container's health check. A task that is not healthy is also checked early, to save time. */
+    /**
+     * Runs the container's health checks that are due. Several are due after a skip, and one run then stands for all of them,
+     * unless a healthy task fails it. A task that is not healthy is also checked early, to save time.
+     */
     async #checkHealth(task) {
-        const { command: [kind, ...words], interval, retries, startPeriod } = task.container.healthCheck;
-        const due = this.now - task.checkedAt >= interval;
-        if (!due && task.health === 'HEALTHY') return;
+        const { interval, retries, startPeriod } = task.container.healthCheck;
+        const due = Math.floor((this.now - task.checkedAt) / interval);
+        if (due === 0 && (task.health === 'HEALTHY' || (this.now - task.startedAt) % EARLY_CHECK_SECONDS !== 0)) return;
+        let passed = await this.#passesHealthCheck(task);
+        if (due === 0 && !passed) return;
+        for (let left = Math.max(due, 1) - 1; left >= 0; left--) {
+            Object.assign(task, afterHealthCheck(task, passed, this.now - left * interval, { retries, startPeriod }));
+            if (left > 0 && !passed && task.health === 'HEALTHY') passed = await this.#passesHealthCheck(task);
+        }
+        task.checkedAt = this.now;
+    }
+
+    async #passesHealthCheck(task) {
+        const [kind, ...words] = task.container.healthCheck.command;
         const [program, ...args] = kind === 'CMD-SHELL' ? ['sh', '-c', ...words]
             : words.map((word) => word.replace('/var/lib/otento', task.folder));
-        const passed = (await run(program, args, { env: task.env })).code === 0;
-        if (!due && !passed) return;
-        Object.assign(task, afterHealthCheck(task, passed, this.now, { retries, startPeriod }), { checkedAt: this.now });
+        return (await run(program, args, { env: task.env })).code === 0;
     }
 
     async #act({ start, stop, reason }) {
