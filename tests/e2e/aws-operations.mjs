@@ -2,6 +2,8 @@
 //
 //   --scenarios NAME,…   runs the named SCENARIOS, each in a new account; "all" runs every one
 //   --seeds 1-50         runs a random sequence of --events events for each seed instead
+//
+// A run mostly waits, so start several with different scenarios or seeds at once.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { openSync, readFileSync } from 'node:fs';
@@ -90,6 +92,12 @@ const SCENARIOS = {
             await operations.rotateToken('"NodeFlags=--identity acme"');
             assert.match(await call(account.balancer.url, 'web3_clientVersion'), /acme/);
         });
+        step('HTTPS uses a name that the certificate covers', async () => {
+            await operations.deploy('Certificate=arn:aws:acm:us-east-1:000000000000:certificate/ledger');
+            assert.match((await operations.warnings()).join('\n'), /Set Domain/);
+            await operations.deploy('Domain=ledger.example.com');
+            assert.deepEqual([account.outputs.Endpoint, await operations.warnings()], ['https://ledger.example.com:8545', []]);
+        });
         step('the cluster grows to five nodes', () => operations.scale(5));
         step('the cluster shrinks to three nodes', () => operations.scale(3));
     },
@@ -100,7 +108,10 @@ const SCENARIOS = {
             step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
             step(`${nodes} nodes are upgraded`, () => operations.upgrade());
         }
-        for (const nodes of [9, 4, 3]) step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
+        for (const nodes of [9, 4, 3]) {
+            step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
+            step(`${nodes} nodes keep the archive current`, () => operations.archived());
+        }
     },
 
     outages({ operations }) {
@@ -134,6 +145,9 @@ const SCENARIOS = {
             await operations.createFromArchive('imported');
             const { number, hash } = blockObject(blocks.at(-1));
             assert.equal((await call(account.balancer.url, 'eth_getBlockByNumber', [number, false])).hash, hash);
+        });
+        step('a wrong RestoreBlock is reported, and the operator then restores the archive', async () => {
+            await operations.createWithWrongBlock(await operations.delete());
         });
     },
 

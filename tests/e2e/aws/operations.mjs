@@ -94,6 +94,9 @@ export class Operations {
         assert.equal(await this.account.readSecret(this.account.names.Token), token);
     }
 
+    /** Changes parameters of the stack, and does not wait for ECS. */
+    deploy(parameters) { return this.account.shell(withValue(operatePage('Change the number of nodes'), 'Nodes=5', parameters)); }
+
     #deployImage(tag) { return this.account.shell(withValue(operatePage('Upgrade'), 'otento:2', `otento:${tag}`)); }
 
     async upgrade(tag = String(++this.#tags), options = {}) {
@@ -129,7 +132,7 @@ export class Operations {
     }
 
     async scale(nodes = this.ecs.settings.desired === 3 ? 5 : 3) {
-        await this.account.shell(withValue(operatePage('Change the number of nodes'), 'Nodes=5', `Nodes=${nodes}`));
+        await this.deploy(`Nodes=${nodes}`);
         await this.settle();
         const voters = nodes === 4 ? 3 : Math.min(nodes, 5);
         // A cluster that shrinks to four nodes keeps four voters.
@@ -270,6 +273,17 @@ export class Operations {
         this.image = '1';
         this.#tokenVersion = 1;
         await this.account.shell(deployPage('Start from an existing ledger'), { ARCHIVE: bucket });
+        this.payer.start();
+        await this.settle();
+    }
+
+    /** Creates a stack from an archive with a RestoreBlock that is not its last block. */
+    async createWithWrongBlock(bucket) {
+        const script = withValue(deployPage('Start from an existing ledger'), '$(otento archive head s3://$ARCHIVE/ledger)', '1');
+        await this.account.shell(withValue(script, 'otento-fleet explain ledger --wait', ''), { ARCHIVE: bucket });
+        await until('explain warns about the block', async () =>
+            (await this.state('all-lost')).warnings.some((text) => text.includes('RestoreBlock names block 1,')) || sleep(2000), WAIT_SECONDS);
+        await this.account.shell(operatePage('Restore after all nodes are lost'));
         this.payer.start();
         await this.settle();
     }
