@@ -56,7 +56,8 @@ class Decision {
     pick(list) { return list[Math.floor(this.random() * list.length)]; }
     countIn(zone, tasks = this.live) { return tasks.filter((task) => task.zone === zone).length; }
     hasFailed(task) { return task.health === 'UNHEALTHY' && this.now - task.startedAt >= this.service.graceSeconds; }  // [grace]
-    replacementOf(task) { return this.live.find((other) => other.replaces === task.id); }
+    /** Returns the newest task that was started to replace `task`. A task can outlive an earlier replacement. */
+    replacementOf(task) { return this.live.findLast((other) => other.replaces === task.id); }
 
     /** Starts a task in the zone that has the fewest [placement]. */
     start(revision, replaces) {

@@ -71,6 +71,11 @@ test('rebalancing starts a task before it stops one', () => {
     assert.equal(next([...tasks, task('c', { replaces: 'a' })]).stop, 'a');
 });
 
+test('a task that outlived an earlier replacement can be rebalanced', () => {
+    const tasks = [task('a'), task('a2'), task('b', { replaces: 'a' })];
+    assert.equal(next([...tasks, task('c', { replaces: 'a', health: 'UNKNOWN' })]), undefined);
+});
+
 test('stopped tasks are forgotten after an hour, and three failures end a small deployment', () => {
     assert.deepEqual([3610, 3611].map((now) => isListed(task('a', { stoppedAt: 10 }), now)), [true, false]);
     assert.deepEqual([1, 3, 9, 1000].map(failureThreshold), [3, 3, 5, 200]);
