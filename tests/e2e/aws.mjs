@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import { Emulator } from './aws/emulator.mjs';
 import { Tasks } from './aws/tasks.mjs';
-import { ROOT, call, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
+import { ROOT, call, check, freePorts, parseOptions, run, removeFolder, sleep, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 const STACK = 'prod';
@@ -85,8 +85,9 @@ await suite('the AWS deployment on an emulator', async () => {
         until(`${expected.map((task) => task.id)} are registered voters`, async () => {
         const hosts = expected.map((task) => task.host).sort().join();
         const entries = await registry();
-        return (await targets()).join() === hosts && entries.map((one) => one.Attributes.IP).sort().join() === hosts
+        const agrees = (await targets()).join() === hosts && entries.map((one) => one.Attributes.IP).sort().join() === hosts
             && entries.every((one) => one.Attributes.role === 'voter' && one.Attributes.env === STACK);
+        return agrees || sleep(2000);  // Each poll runs the AWS CLI twice.
     }, seconds);
     step('the template deploys', async () => {
         names = await deploy();
@@ -162,7 +163,7 @@ await suite('the AWS deployment on an emulator', async () => {
                 { env: cloud.env });
             return code === 0 ? JSON.parse(stdout).number : 0;
         };
-        await until('the archive has all blocks', async () => await archived() >= head);
+        await until('the archive has all blocks', async () => await archived() >= head || sleep(500));
         for (const task of tasks.running()) {
             tasks.kill(task);
             await stopped(task);
