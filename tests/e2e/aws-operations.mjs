@@ -2,6 +2,8 @@
 //
 //   --scenarios NAME,…   runs the named SCENARIOS, each in a new account; "all" runs every one
 //   --seeds 1-50         runs a random sequence of --events events for each seed instead
+//
+// A run mostly waits, so start several with different scenarios or seeds at once.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { openSync, readFileSync } from 'node:fs';
@@ -15,7 +17,7 @@ import { logInAs } from './wallet/wallet.mjs';
 
 const options = parseOptions({ scenarios: 'disasters', seeds: '', events: 4 });
 
-/** Starts a demo wallet behind the load balancer, and returns a function that makes one payment and returns the balance. */
+/** Starts a demo wallet behind the load balancer, and returns a function that makes one payment and checks all earlier ones. */
 async function startWallet(account, children) {
     const [port] = await freePorts(1);
     const [program, url] = [join(account.programs, 'otento-wallet'), `http://127.0.0.1:${port}`];
@@ -24,12 +26,13 @@ async function startWallet(account, children) {
     const log = openSync(join(account.dir, 'wallet.log'), 'a');
     children.push(spawn(program, ['serve', ...flags, '--listen', `127.0.0.1:${port}`], { stdio: ['ignore', log, log], env: account.cloud.env }));
     const { people } = await until('the wallet serves', async () => (await fetch(`${url}/api/start`)).json());
-    const [payer, payee] = await Promise.all(people.slice(-2).map((user) => logInAs(url, user)));
+    const [admin, payer, payee] = await Promise.all([people[0], ...people.slice(-2)].map((user) => logInAs(url, user)));
     const before = await payee.balance();
     let payments = 0;
     return async () => {
         assert.equal((await payer.settle(payee, '1', `payment-${++payments}`)).state, 'done');
         await until('the payee has each payment once', async () => await payee.balance() === before + payments);
+        await until('the audit agrees', async () => (await admin.get('/api/audit')).agrees);
     };
 }
 
@@ -54,11 +57,16 @@ const SCENARIOS = {
         step('the same command again changes nothing', () => operations.repeatCreation());
         step('the join token is rotated', () => operations.rotateToken());
         step('a survivor outlives two hours without a majority, and the ledger continues', () => operations.loseMajority());
-        step('after the loss of all tasks, the waiting tasks restore in place and the wallet keeps paying', async () => {
+        step('after the loss of all tasks, the waiting tasks restore in place and the wallet repeats a lost payment', async () => {
             const pay = await startWallet(account, children);
             await pay();
             await operations.payer.progress();  // The archive then has the wallet's payment too.
-            await operations.loseAllTasks();
+            let before;
+            const restored = await operations.loseAllTasks(async () => {
+                before = Number(await call(account.balancer.url, 'eth_blockNumber'));
+                await pay();
+            });
+            assert.ok(restored <= before, 'the archive lacked the second payment');
             await pay();
         });
         step('the stack is deleted and keeps its archive', () => operations.delete());
@@ -84,6 +92,12 @@ const SCENARIOS = {
             await operations.rotateToken('"NodeFlags=--identity acme"');
             assert.match(await call(account.balancer.url, 'web3_clientVersion'), /acme/);
         });
+        step('HTTPS uses a name that the certificate covers', async () => {
+            await operations.deploy('Certificate=arn:aws:acm:us-east-1:000000000000:certificate/ledger');
+            assert.match((await operations.warnings()).join('\n'), /Set Domain/);
+            await operations.deploy('Domain=ledger.example.com');
+            assert.deepEqual([account.outputs.Endpoint, await operations.warnings()], ['https://ledger.example.com:8545', []]);
+        });
         step('the cluster grows to five nodes', () => operations.scale(5));
         step('the cluster shrinks to three nodes', () => operations.scale(3));
     },
@@ -94,7 +108,10 @@ const SCENARIOS = {
             step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
             step(`${nodes} nodes are upgraded`, () => operations.upgrade());
         }
-        for (const nodes of [9, 4, 3]) step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
+        for (const nodes of [9, 4, 3]) {
+            step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
+            step(`${nodes} nodes keep the archive current`, () => operations.archived());
+        }
     },
 
     outages({ operations }) {
@@ -128,6 +145,9 @@ const SCENARIOS = {
             await operations.createFromArchive('imported');
             const { number, hash } = blockObject(blocks.at(-1));
             assert.equal((await call(account.balancer.url, 'eth_getBlockByNumber', [number, false])).hash, hash);
+        });
+        step('a wrong RestoreBlock is reported, and the operator then restores the archive', async () => {
+            await operations.createWithWrongBlock(await operations.delete());
         });
     },
 
