@@ -32,9 +32,12 @@ Result<Stack, std::string> read_stack(BytesView xml) {
     }
     if (out.cluster.empty() || out.service.empty() || out.bucket.empty()) {
         return Err(fmt::format(
-            "the stack (status {}) lacks the outputs Cluster, Service and ArchiveBucket: wait "
-            "until it is created, or update it to this release's deploy/aws/template.yaml",
-            out.status));
+            "the stack (status {}) lacks the outputs Cluster, Service and ArchiveBucket: {}",
+            out.status,
+            out.status == "ROLLBACK_COMPLETE"
+                ? "its creation has failed, so delete it and deploy it again"
+                : "wait until it is created, or update it to this release's "
+                  "deploy/aws/template.yaml"));
     }
     return out;
 }

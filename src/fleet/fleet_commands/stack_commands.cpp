@@ -70,7 +70,9 @@ class StackClient {
                 fmt::print(stderr, "{}\n", printable(printed));
             }
             if (!stop_.pause_ms(STACK_POLL_MS)) {
-                return Err(std::string("interrupted; the tasks continue without this command"));
+                return Err(
+                    std::string("interrupted; 'otento-fleet explain' shows whether the tasks have "
+                                "received a request"));
             }
         }
     }
