@@ -16,7 +16,7 @@
 namespace otento::tlog {
 
 /// Maximum size of a signed note, in bytes.
-inline constexpr size_t NOTE_BYTES_MAX = size_t{128} * 1024;
+inline constexpr size_t NOTE_BYTES_MAX = size_t{128} << 10;
 /// Maximum number of signatures of a signed note.
 inline constexpr size_t NOTE_SIGNATURES_MAX = 100;
 

@@ -16,7 +16,7 @@
 namespace otento::tlog {
 
 /// Maximum size of a policy file, in bytes.
-inline constexpr size_t POLICY_BYTES_MAX = size_t{256} * 1024;
+inline constexpr size_t POLICY_BYTES_MAX = size_t{256} << 10;
 /// Maximum number of logs, of witnesses and of groups in a policy.
 inline constexpr size_t POLICY_ITEMS_MAX = 64;
 

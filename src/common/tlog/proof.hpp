@@ -15,7 +15,7 @@
 namespace otento::tlog {
 
 /// Maximum size of a proof file, in bytes.
-inline constexpr size_t PROOF_BYTES_MAX = size_t{16} * 1024 * 1024;
+inline constexpr size_t PROOF_BYTES_MAX = size_t{16} << 20;
 
 struct Proof {
     std::optional<Bytes> extra;  ///< Application data. No signature covers it.
