@@ -1,6 +1,7 @@
 #include <ledger/trie/ordered_root.hpp>
 
 #include <common/crypto/keccak.hpp>
+#include <ledger/trie/ordered_proof.hpp>
 #include <ledger/trie/rlp_write.hpp>
 
 #include <vector>
@@ -56,6 +57,9 @@ class Builder {
         const BytesView item = reference(top);
         return item.size() < Hash::SIZE ? crypto::keccak256(item) : Hash::from(item.subspan(1));
     }
+
+    /// Returns the encoded nodes from the root down to `key`, which must be that of a leaf.
+    std::vector<Bytes> prove(BytesView key);
 
     /// Node over the entries [begin, end), whose keys agree in their first `depth` nibbles.
     /// Recursion is bounded by the key size.
@@ -113,6 +117,21 @@ uint32_t Builder::build(size_t begin, size_t end, size_t depth) {
     }
     const size_t at = shared_nibbles(first, entries_[end - 1].key, depth);
     return extend(build_branch(begin, end, at), first, depth, at);
+}
+
+std::vector<Bytes> Builder::prove(BytesView key) {
+    uint32_t at = build(0, entries_.size(), 0);
+    hash_all();
+    std::vector<Bytes> proof;
+    for (size_t depth = 0; at != NONE;) {
+        const BuildNode& node = nodes_[at];
+        if (proof.empty() || node.reference_size > Hash::SIZE) {
+            encode(node, proof.emplace_back());
+        }
+        at = node.branch ? node.children[nibble_at(key.data(), depth)] : node.below;
+        depth = node.branch ? depth + 1 : node.to;
+    }
+    return proof;
 }
 
 uint32_t Builder::extend(uint32_t branch, BytesView key, size_t from, size_t to) {
@@ -241,23 +260,12 @@ IndexKey index_key(uint32_t index) noexcept {
     return out;
 }
 
-}  // namespace
-
-Hash root_of_sorted(std::span<const KeyValue> entries) {
-    if (entries.empty()) {
-        return EMPTY_ROOT;
-    }
-    for (const KeyValue& entry : entries) {
-        ASSERT(entry.key.size() <= KEY_SIZE_MAX);
-        ASSERT(!entry.value.empty());
-    }
-    return Builder(entries).root();
-}
-
-Hash root_of(std::span<const BytesView> items) {
+/// Returns the entries that map rlp(i) to items[i], sorted by key. They refer to `keys`.
+std::vector<KeyValue> indexed_entries(std::span<const BytesView> items,
+                                      std::vector<IndexKey>& keys) {
     ASSERT(items.size() < UINT32_MAX);
     const auto count = static_cast<uint32_t>(items.size());
-    std::vector<IndexKey> keys(count);
+    keys.resize(count);
     std::vector<KeyValue> entries;
     entries.reserve(count);
     const auto add = [&](uint32_t index) {
@@ -274,7 +282,32 @@ Hash root_of(std::span<const BytesView> items) {
     for (uint32_t i = 0x80; i < count; ++i) {
         add(i);
     }
-    return root_of_sorted(entries);
+    return entries;
+}
+
+}  // namespace
+
+Hash root_of_sorted(std::span<const KeyValue> entries) {
+    if (entries.empty()) {
+        return EMPTY_ROOT;
+    }
+    for (const KeyValue& entry : entries) {
+        ASSERT(entry.key.size() <= KEY_SIZE_MAX);
+        ASSERT(!entry.value.empty());
+    }
+    return Builder(entries).root();
+}
+
+Hash root_of(std::span<const BytesView> items) {
+    std::vector<IndexKey> keys;
+    return root_of_sorted(indexed_entries(items, keys));
+}
+
+std::vector<Bytes> prove_item(std::span<const BytesView> items, size_t index) {
+    ASSERT(index < items.size());
+    std::vector<IndexKey> keys;
+    const std::vector<KeyValue> entries = indexed_entries(items, keys);
+    return Builder(entries).prove({keys[index].bytes, keys[index].size});
 }
 
 void StackTrie::add(const Hash& key, BytesView value) {
