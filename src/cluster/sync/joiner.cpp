@@ -1,6 +1,7 @@
 #include <cluster/sync/joiner.hpp>
 
 #include <cluster/consensus/membership.hpp>
+#include <cluster/sync/cosignature_tally.hpp>
 #include <cluster/sync/member_directory.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/thread_class.hpp>
@@ -23,6 +24,10 @@ constexpr uint64_t HELD_BEFORE = 100;
 constexpr auto HOLD_PAUSE = std::chrono::seconds(5);
 constexpr auto CONFIRM_TIMEOUT = std::chrono::seconds(15);
 constexpr auto CONFIRM_PAUSE = std::chrono::milliseconds(50);
+/// How long to wait for cosignatures before and after the download. The second wait gives the
+/// members time to hash their headers, so that the download is not repeated for that reason.
+constexpr auto EARLY_COSIGNATURE_TIMEOUT = std::chrono::seconds(5);
+constexpr auto COSIGNATURE_TIMEOUT = std::chrono::seconds(300);
 constexpr size_t FAILURES_SHOWN_MAX = 3;
 constexpr auto PAUSE = std::chrono::milliseconds(500);
 constexpr auto LONG_PAUSE = std::chrono::seconds(10);
@@ -59,6 +64,7 @@ void Joiner::log(const std::string& text) {
 
 void Joiner::report(std::string text) {
     log(text);
+    awaits_cosignatures_ = text == cosignature_message_;
     progress_.set(std::make_shared<const std::string>(std::move(text)));
 }
 
@@ -316,6 +322,10 @@ Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const Joi
             return {};
         }
     }
+    // Members that do not cosign the genesis block will not cosign the head, so this check saves a
+    // download that could not be accepted.
+    TRY_VOID(await_cosignatures(joined.configuration, {0, options_.dialer.genesis_hash},
+                                EARLY_COSIGNATURE_TIMEOUT, [] {}));
     const raft::Member* found = joined.configuration.find(response.leader);
     const auto leader = found == nullptr ? std::nullopt : to_endpoint(*found);
     const uint64_t held_from = response.commit_index - std::min(response.commit_index, HELD_BEFORE);
@@ -376,6 +386,12 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
                         verified_state->number));
     }
     TRY_VOID(confirm_head(hold.members(), source.peer_key(), *verified_state));
+    const auto cosigned = await_cosignatures(joined.configuration,
+                                             {verified_state->number, verified_state->block_hash},
+                                             COSIGNATURE_TIMEOUT, [&hold] { hold.renew(); });
+    if (!cosigned) {
+        return discard_state(cosigned.error());
+    }
     TRY(joined.base, to_base(verified_state->applied_index, anchor));
     return finish_state(options_.files.incoming);
 }
@@ -419,6 +435,39 @@ Result<void, std::string> Joiner::confirm_head(const Dialer::Members& voters,
                             agreeing, reachable, verified_state.number));
         }
         (void)wake_.wait_for(CONFIRM_PAUSE);
+    }
+}
+
+/// Waits until the member threshold of the policy, if there is one, has cosigned a tree that ends
+/// in `block`.
+Result<void, std::string> Joiner::await_cosignatures(const raft::Configuration& members,
+                                                     const chain::BlockStore::Head& block,
+                                                     std::chrono::seconds timeout,
+                                                     const std::function<void()>& alive) {
+    if (!options_.policy) {
+        return {};
+    }
+    const auto deadline = std::chrono::steady_clock::now() + timeout;
+    CosignatureTally tally(*options_.policy, block.number, block.hash);
+    for (;;) {
+        alive();
+        tally.collect(options_.dialer, members);
+        if (tally.threshold_met()) {
+            report(fmt::format("joining: the members of --attest.policy have cosigned block {}",
+                               block.number));
+            return {};
+        }
+        std::string problem = fmt::format(
+            "waiting until enough members of --attest.policy have cosigned block {}, because this "
+            "node accepts no state without that. If members were replaced, restart this node with "
+            "the current policy. Missing: {}",
+            block.number, tally.missing());
+        cosignature_message_ = "joining: " + problem;
+        report(cosignature_message_);
+        (void)wake_.wait_for(PAUSE);
+        if (stopping_ || std::chrono::steady_clock::now() >= deadline) {
+            return Err(std::move(problem));
+        }
     }
 }
 

@@ -11,6 +11,7 @@
 #include <cluster/sync/join_names.hpp>
 #include <cluster/sync/requests.hpp>
 #include <cluster/sync/state_fetch.hpp>
+#include <common/tlog/policy.hpp>
 #include <ledger/chain/chain.hpp>
 
 #include <common/base/inbox.hpp>
@@ -74,6 +75,8 @@ struct JoinOptions {
     /// If set, a history that is larger than this many bytes is fetched after the node has joined.
     std::optional<uint64_t> history_bytes{};
     OwnState have;
+    /// If set, this policy's member threshold must cosign the head block of a fetched state.
+    std::shared_ptr<const tlog::Policy> policy{};
 };
 
 class Joiner {
@@ -94,6 +97,8 @@ class Joiner {
     /// round of join requests has ended. If the responses showed that the cluster was restored or
     /// recovered, the `superseded` callback has been called by then.
     [[nodiscard]] bool has_checked_membership() const noexcept { return membership_checked_; }
+    /// Returns true if progress() says that cosignatures for the policy are missing.
+    [[nodiscard]] bool awaits_cosignatures() const noexcept { return awaits_cosignatures_; }
     void stop();
 
   private:
@@ -117,6 +122,10 @@ class Joiner {
     [[nodiscard]] Result<void, std::string> confirm_head(const Dialer::Members& voters,
                                                          const p2p::NodeKey& source,
                                                          const VerifiedState& verified_state);
+    [[nodiscard]] Result<void, std::string> await_cosignatures(const raft::Configuration& members,
+                                                               const chain::BlockStore::Head& block,
+                                                               std::chrono::seconds timeout,
+                                                               const std::function<void()>& alive);
     [[nodiscard]] Err<std::string> discard_state(std::string reason) const;
     [[nodiscard]] Result<bool, std::string> keep_own_state(p2p::Conversation& member,
                                                            Joined& joined, uint64_t commit_index);
@@ -136,6 +145,9 @@ class Joiner {
     std::atomic<bool> stopping_ = false;
     std::atomic<bool> non_member_ = false;
     std::atomic<bool> membership_checked_ = false;
+    std::atomic<bool> awaits_cosignatures_ = false;
+    /// The latest status message about missing cosignatures. Joiner thread only.
+    std::string cosignature_message_;
     /// True once the joiner has reported, through `options_.superseded`, that the cluster was
     /// restored or recovered without this node. Joiner thread only.
     bool superseded_ = false;

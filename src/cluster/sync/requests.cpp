@@ -13,10 +13,12 @@ enum Kind : uint64_t {
     get_blocks = 7,
     bootstrap = 8,
     get_log_status = 9,
+    get_cosignature = 10,
 };
 
 constexpr size_t FILES_MAX = 1'000'000;
 constexpr size_t NAME_BYTES_MAX = 255;
+constexpr size_t PATH_HASHES_MAX = 64;
 constexpr size_t INITIAL_MEMBERS_MAX = 1'000;
 
 void write_node(rlp::Writer& out, const config::Enode& node) {
@@ -98,6 +100,9 @@ struct Write {
         out.end_list();
     }
     void operator()(const GetLogStatus&) const { out.uint(uint64_t{get_log_status}); }
+    void operator()(const GetCosignature& request) const {
+        out.uint(uint64_t{get_cosignature}).uint(request.size).string(bytes_of(request.origin));
+    }
     void operator()(const BootstrapRequest& request) const {
         out.uint(uint64_t{bootstrap})
             .uint(request.ballot.round)
@@ -189,6 +194,11 @@ Result<Request, rlp::Error> read_request(uint64_t kind, rlp::Reader& items) {
             return read_bootstrap_request(items);
         case get_log_status:
             return Request(GetLogStatus{});
+        case get_cosignature: {
+            TRY(const uint64_t size, items.read_uint64());
+            TRY(const BytesView origin, items.read_string());
+            return Request(GetCosignature{size, std::string(as_text(origin))});
+        }
         default:
             return Err(rlp::Error::overflow);
     }
@@ -437,6 +447,34 @@ Result<Anchor, rlp::Error> decode_anchor(BytesView in) {
     TRY(const BytesView configuration, items.read_string());
     out.configuration = to_bytes(configuration);
     TRY(out.block_hash, items.read_fixed<32>());
+    return out;
+}
+
+Bytes encode_head_cosignature(const HeadCosignature& response) {
+    rlp::Writer out;
+    out.begin_list().string(bytes_of(response.rejection)).string(bytes_of(response.note));
+    out.begin_list();
+    for (const Hash& hash : response.path) {
+        out.string(hash);
+    }
+    return out.end_list().end_list().take();
+}
+
+Result<HeadCosignature, rlp::Error> decode_head_cosignature(BytesView in) {
+    rlp::Reader outer(in);
+    TRY(rlp::Reader items, outer.read_list());
+    TRY_VOID(outer.finish());
+    TRY(const BytesView rejection, items.read_string());
+    TRY(const BytesView note, items.read_string());
+    TRY(rlp::Reader hashes, items.read_list());
+    HeadCosignature out{std::string(as_text(rejection)), std::string(as_text(note)), {}};
+    while (!hashes.at_end()) {
+        if (out.path.size() == PATH_HASHES_MAX) {
+            return Err(rlp::Error::overflow);
+        }
+        TRY(const Hash hash, hashes.read_fixed<Hash::SIZE>());
+        out.path.push_back(hash);
+    }
     return out;
 }
 

@@ -77,8 +77,15 @@ inline constexpr size_t REQUEST_BYTES_MAX = size_t{1} << 20;
 /// out which nodes have survived.
 struct GetLogStatus {};
 
+/// Asks a member to cosign the checkpoint of its first `size` blocks; the response is a
+/// HeadCosignature. A member of an earlier release does not respond.
+struct GetCosignature {
+    uint64_t size = 0;
+    std::string origin{};
+};
+
 using Request = std::variant<JoinRequest, OpenState, ReadState, GetBlocks, GetAnchor, HoldLog,
-                             HandoffRequest, BootstrapRequest, GetLogStatus>;
+                             HandoffRequest, BootstrapRequest, GetLogStatus, GetCosignature>;
 
 [[nodiscard]] Bytes encode_request(const Request& request);
 [[nodiscard]] Result<Request, rlp::Error> decode_request(BytesView in);
@@ -171,6 +178,15 @@ struct Anchor {
 };
 [[nodiscard]] Bytes encode_anchor(const Anchor& anchor);
 [[nodiscard]] Result<Anchor, rlp::Error> decode_anchor(BytesView in);
+
+/// A member's response to GetCosignature.
+struct HeadCosignature {
+    std::string rejection{};   ///< Why the member does not cosign; empty if it does.
+    std::string note{};        ///< The checkpoint with the member's cosignature.
+    std::vector<Hash> path{};  ///< The inclusion proof of the tree's last block.
+};
+[[nodiscard]] Bytes encode_head_cosignature(const HeadCosignature& response);
+[[nodiscard]] Result<HeadCosignature, rlp::Error> decode_head_cosignature(BytesView in);
 
 /// Encodes the response to a HandoffRequest: one rejection reason per transaction, empty if it was
 /// accepted.

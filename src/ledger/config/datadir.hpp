@@ -32,6 +32,8 @@ struct Datadir {
     /// Returns the path of a marker file. It exists if this node is too far behind to catch up from
     /// the other members' Raft logs and must download the chain state from them.
     [[nodiscard]] std::string fetch_wanted() const { return geth() + "/fetch-wanted"; }
+    /// Returns the path of the file that caches the hashes of the transparency log's tree.
+    [[nodiscard]] std::string block_tree() const { return geth() + "/block-tree"; }
     [[nodiscard]] std::string journal() const { return geth() + "/transactions.journal"; }
     /// Returns the path of a file that exists while etcd, instead of Raft, orders the blocks. It
     /// holds the data that the node needs to switch back to Raft.

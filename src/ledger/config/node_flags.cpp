@@ -589,6 +589,21 @@ void add_ledger(std::vector<Flag>& out, NodeOptions& o) {
         });
 }
 
+void add_node_attestation(std::vector<Flag>& out, NodeOptions& o) {
+    add_group(
+        out, "Tamper-evident history",
+        {
+            {{"attest.domain"},
+             {text, o.attest_domain},
+             "Domain name in the origin of the checkpoints that this node cosigns; it must be "
+             "the same on all nodes (default: that of --attest.policy, or otento.invalid)"},
+            {{"attest.policy"},
+             {path, o.attest_policy},
+             "Policy file. This node accepts a state from another node only if enough of the "
+             "policy's members have cosigned that state's block"},
+        });
+}
+
 void add_logging(std::vector<Flag>& out, CommandLine& line) {
     NodeOptions& o = line.options;
     const auto set_metrics = [&line](std::string_view value) {
@@ -624,6 +639,7 @@ void add_node_flags(std::vector<Flag>& out, CommandLine& line) {
     add_calls(out, line.options);
     add_operator_port(out, line.options.auth);
     add_ledger(out, line.options);
+    add_node_attestation(out, line.options);
     add_logging(out, line);
 }
 

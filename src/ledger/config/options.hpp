@@ -102,6 +102,8 @@ struct NodeOptions {
     uint64_t state_history_mb = 16;  ///< A larger history is fetched after this node has joined.
     std::string raft_log_dir;        ///< Empty: `<datadir>`.
     bool emit_checkpoints = false;
+    std::string attest_domain;  ///< The first part of the transparency log's origin; may be empty.
+    std::string attest_policy;  ///< The path of the policy for a fetched state; may be empty.
     uint32_t election_timeout_min_ms = 150;
     uint32_t election_timeout_max_ms = 300;
     uint32_t heartbeat_ms = 50;

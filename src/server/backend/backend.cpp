@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
+#include <ledger/attestor/attestor.hpp>
 #include <ledger/chain/lost_view.hpp>
 #include <ledger/config/enode.hpp>
 #include <server/backend/displayed_time.hpp>
@@ -369,7 +370,8 @@ std::string NodeBackend::metrics() const {
                          .pool = parts_.pool->counts(),
                          .peers = parts_.network.peers(),
                          .chain = &parts_.chain,
-                         .ready = readiness().ready});
+                         .ready = readiness().ready,
+                         .attestation = parts_.attestation.status(*parts_.chain.view())});
 }
 
 jsonrpc::BlockTime NodeBackend::time_of(const types::Header& header, rpc::TimeUnit unit) const {

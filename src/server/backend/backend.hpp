@@ -41,6 +41,7 @@ class NodeBackend final : public rpc::Backend {
         runtime::LedgerHost& ledger;
         const p2p::Network& network;
         rpc::LocalAccounts& accounts;
+        attestor::Attestor& attestation;
         consistency::Service* sessions = nullptr;  ///< Null if the session guarantees are off.
     };
 
@@ -64,6 +65,7 @@ class NodeBackend final : public rpc::Backend {
         const Address& address) const override;
 
     [[nodiscard]] consistency::Service* sessions() const override { return parts_.sessions; }
+    [[nodiscard]] attestor::Attestor* attestation() const override { return &parts_.attestation; }
     [[nodiscard]] rpc::LocalAccounts& local_accounts() override { return parts_.accounts; }
 
     [[nodiscard]] std::string client_version() const override;

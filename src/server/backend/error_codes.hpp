@@ -35,6 +35,12 @@ inline constexpr ErrorCode JOINING{
     "The node is joining or bootstrapping a cluster, or is fetching the state from a member.",
     "Wait for the node to join. If the reason that /readyz reports does not change, follow the "
     "advice in it."};
+inline constexpr ErrorCode STATE_NOT_ATTESTED{
+    "STATE_NOT_ATTESTED",
+    "The node accepts no state from the cluster, because too few members of --attest.policy have "
+    "cosigned it.",
+    "Start the members that /readyz names in its reason. If members were replaced, restart this "
+    "node with the current policy."};
 inline constexpr ErrorCode CATCHING_UP{
     "CATCHING_UP", "The node has not yet applied the entries that the leader has committed.",
     "Wait."};

@@ -15,6 +15,9 @@ class JoiningBackend final : public rpc::Backend {
     struct Parts {
         const chain::Chain& chain;
         std::function<std::string()> progress;  ///< What it waits for.
+        /// Returns true if it waits for the cosignatures that its policy requires.
+        std::function<bool()> awaits_cosignatures;
+        attestor::Attestor& attestation;
         rpc::LocalAccounts& accounts;
         std::string client_version;
         uint64_t network_id = 0;
@@ -54,6 +57,7 @@ class JoiningBackend final : public rpc::Backend {
         const Address& address) const override {
         return chain::next_nonce(*view(), address);
     }
+    [[nodiscard]] attestor::Attestor* attestation() const override { return &parts_.attestation; }
     [[nodiscard]] rpc::LocalAccounts& local_accounts() override { return parts_.accounts; }
 
     [[nodiscard]] std::string client_version() const override { return parts_.client_version; }
@@ -81,7 +85,7 @@ class JoiningBackend final : public rpc::Backend {
                                          "another running member: "
                                        : "") +
                           parts_.progress(),
-                .code = JOINING.name};
+                .code = parts_.awaits_cosignatures() ? STATE_NOT_ATTESTED.name : JOINING.name};
     }
     [[nodiscard]] std::string metrics() const override {
         const auto view = parts_.chain.view();

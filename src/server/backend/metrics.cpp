@@ -234,12 +234,32 @@ void add_process(Families& out, const Readings& readings) {
                 MetricType::Counter, dropped);
 }
 
+void add_attestation(Families& out, const attestor::Status& status) {
+    out.gauge("otento_attest_tree_size",
+              "Number of blocks for which this node can compute a checkpoint at once",
+              status.tree_size);
+    out.gauge("otento_attest_checkpoint_size",
+              "Number of blocks in the newest published checkpoint, or 0 if this node has none",
+              status.checkpoint_size);
+    out.gauge(
+        "otento_attest_checkpoint_age_seconds",
+        "Time since this node first received the newest published checkpoint, or 0 if it has none",
+        status.checkpoint_age_s);
+    out.counter("otento_attest_cosignatures_total",
+                "Number of checkpoints that this node has cosigned", status.cosignatures);
+    out.counter(
+        "otento_attest_checkpoint_mismatches_total",
+        "Number of published checkpoints whose root differed from that of this node's chain",
+        status.mismatches);
+}
+
 }  // namespace
 
 std::string metrics_text(const Readings& readings) {
     Families out;
     add_raft(out, readings);
     add_ledger(out, readings);
+    add_attestation(out, readings.attestation);
     add_process(out, readings);
     return out.text();
 }

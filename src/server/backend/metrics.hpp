@@ -5,6 +5,7 @@
 #include <cluster/consensus/ledger.hpp>
 #include <cluster/ordering/orderer.hpp>
 #include <cluster/p2p/network.hpp>
+#include <ledger/attestor/status.hpp>
 
 #include <string>
 #include <vector>
@@ -20,6 +21,7 @@ struct Readings {
     std::vector<p2p::PeerStatus> peers{};
     const chain::Chain* chain = nullptr;  ///< Asked only what any thread may ask.
     bool ready = false;
+    attestor::Status attestation{};
 };
 
 /// Text exposition format 0.0.4.

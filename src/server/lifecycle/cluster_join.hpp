@@ -63,6 +63,11 @@ class ClusterJoin {
     }
     /// Returns a status message that says what joining or bootstrapping is waiting for.
     [[nodiscard]] std::string progress() const;
+    /// Returns true if joining waits for the cosignatures that --attest.policy requires.
+    [[nodiscard]] bool awaits_cosignatures() const {
+        const auto current = joiner();
+        return current && current->awaits_cosignatures();
+    }
     /// Returns the join progress if a member has reported that this node is not in the cluster, and
     /// otherwise an empty string.
     [[nodiscard]] std::string non_member_notice() const;

@@ -47,6 +47,7 @@ Result<sync::JoinOptions, std::string> PeerSettings::join_options() const {
                .raft_port = options_.raft_port,
                .spare = options_.bootstrap_expect != 0};
     out.token = options_.join_token;
+    out.policy = policy_;
     out.files = {.joined = datadir_.joined(),
                  .incoming = datadir_.incoming(),
                  .fetch_wanted = datadir_.fetch_wanted()};

@@ -29,8 +29,14 @@ class PeerSettings {
     /// options. All arguments must outlive the use of this object.
     PeerSettings(const config::NodeOptions& options, const config::Datadir& datadir,
                  const NodeKeys& keys, const chain::Chain& chain,
-                 const chain::GenesisDocument& genesis)
-        : options_(options), datadir_(datadir), keys_(keys), chain_(chain), genesis_(genesis) {}
+                 const chain::GenesisDocument& genesis,
+                 std::shared_ptr<const tlog::Policy> policy = nullptr)
+        : options_(options),
+          datadir_(datadir),
+          keys_(keys),
+          chain_(chain),
+          genesis_(genesis),
+          policy_(std::move(policy)) {}
 
     /// Returns the network ID: --networkid, or the chain ID if that flag is not set.
     [[nodiscard]] uint64_t network_id() const {
@@ -54,6 +60,7 @@ class PeerSettings {
     const NodeKeys& keys_;
     const chain::Chain& chain_;
     const chain::GenesisDocument& genesis_;
+    const std::shared_ptr<const tlog::Policy> policy_;  ///< From --attest.policy; may be null.
 };
 
 }  // namespace otento::lifecycle

@@ -7,6 +7,7 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <common/cli/version.hpp>
+#include <ledger/attestor/settings.hpp>
 #include <ledger/config/static_nodes.hpp>
 #include <ledger/keystore/settings.hpp>
 #include <server/backend/backend.hpp>
@@ -19,11 +20,13 @@
 #include <server/etcd_orderer/migration.hpp>
 #include <server/etcd_orderer/registration.hpp>
 #include <server/lifecycle/allowlist_enforcer.hpp>
+#include <server/lifecycle/attestation.hpp>
 #include <server/lifecycle/chain_repair.hpp>
 #include <server/lifecycle/health_monitor.hpp>
 #include <server/lifecycle/member_removal.hpp>
 #include <server/node/component_options.hpp>
 #include <server/runtime/announcer.hpp>
+#include <server/runtime/block_tree_host.hpp>
 #include <server/runtime/frame_router.hpp>
 #include <server/runtime/head_report.hpp>
 #include <server/runtime/log_index_host.hpp>
@@ -83,6 +86,9 @@ struct Node::Components {
     lifecycle::LoadedChain loaded;
     std::unique_ptr<lifecycle::PeerSettings> peer_settings;
     runtime::Announcer announcer;
+    attestor::Settings attest_settings;
+    std::unique_ptr<attestor::Attestor> attestation;
+    std::unique_ptr<runtime::BlockTreeHost> block_tree;
 
     // Only a member has these. They are null or unused while the node is joining.
     std::unique_ptr<txpool::TxPool> pool;
@@ -121,6 +127,7 @@ struct Node::Components {
     [[nodiscard]] StartResult load_keys();
     [[nodiscard]] StartResult open_chain();
     [[nodiscard]] Result<bool, datadir::StartError> find_identity();
+    void start_attestor(bool is_member);
     [[nodiscard]] StartResult start_joining();
     [[nodiscard]] StartResult open_pool();
     [[nodiscard]] runtime::RaftHooks raft_hooks();
@@ -143,6 +150,7 @@ StartResult Node::Components::start() {
     TRY_VOID(load_keys());
     TRY_VOID(open_chain());
     TRY(const bool is_member, find_identity());
+    start_attestor(is_member);
     if (is_member) {
         TRY_VOID(open_pool());
         TRY_VOID(uses_raft ? open_raft() : open_etcd());
@@ -172,8 +180,12 @@ StartResult Node::Components::load_keys() {
 
 StartResult Node::Components::open_chain() {
     TRY_VOID(lifecycle::load_chain(options, datadir, *disk, chain_health, loaded));
-    peer_settings =
-        std::make_unique<lifecycle::PeerSettings>(options, datadir, keys, chain(), loaded.genesis);
+    TRY(attest_settings,
+        with_code(datadir::INVALID_CONFIGURATION,
+                  attestor::load_settings({options.attest_domain, options.attest_policy},
+                                          chain().genesis_hash())));
+    peer_settings = std::make_unique<lifecycle::PeerSettings>(
+        options, datadir, keys, chain(), loaded.genesis, attest_settings.policy);
     cluster_join = std::make_unique<lifecycle::ClusterJoin>(lifecycle::ClusterJoin::Parts{
         options, datadir, chain(), *peer_settings, maintenance, run_state, archive_head});
     return {};
@@ -200,6 +212,18 @@ Result<bool, datadir::StartError> Node::Components::find_identity() {
     return identity.raft_id != 0 && !std::filesystem::exists(datadir.fetch_wanted(), ignored);
 }
 
+void Node::Components::start_attestor(bool is_member) {
+    attestation = std::make_unique<attestor::Attestor>(
+        attestor::AttestorOptions{
+            .origin = attest_settings.origin,
+            .node_key = keys.secret_key,
+            .raft_id = is_member ? identity.raft_id : 0,
+            .tree_path = datadir.block_tree(),
+            .obstacle = [this] { return lifecycle::cosigning_obstacle(*ledger, *generation); }},
+        clock);
+    block_tree = std::make_unique<runtime::BlockTreeHost>(chain(), attestation->tree());
+}
+
 StartResult Node::Components::start_joining() {
     lifecycle::ClusterJoin::LiveMembers live_members;
     if (!uses_raft) {
@@ -210,8 +234,9 @@ StartResult Node::Components::start_joining() {
     const auto sources = lifecycle::find_chain_sources(*disk, log_directory, datadir);
     TRY_VOID(cluster_join->start(identity, sources.members, std::move(live_members)));
     joining_backend = std::make_unique<backend::JoiningBackend>(backend::JoiningBackend::Parts{
-        chain(), [this] { return cluster_join->progress(); }, *accounts, client_version(options),
-        peer_settings->network_id(), own_info(), options.http_seconds,
+        chain(), [this] { return cluster_join->progress(); },
+        [this] { return cluster_join->awaits_cosignatures(); }, *attestation, *accounts,
+        client_version(options), peer_settings->network_id(), own_info(), options.http_seconds,
         identity.remembered && chain().head_number() == 0});
     return {};
 }
@@ -460,11 +485,17 @@ Result<p2p::NetworkOptions, std::string> Node::Components::create_router() {
     const auto initial_members = [root = datadir.root] {
         return config::load_static_nodes(root).value_or(sync::InitialMembers{});
     };
+    const auto cosign = [this](const sync::GetCosignature& request, auto respond) {
+        return slow_rpc.run([this, request, respond = std::move(respond)] {
+            respond(sync::encode_head_cosignature(
+                lifecycle::cosign_head(*attestation, *chain().view(), request)));
+        });
+    };
     router = std::make_unique<runtime::FrameRouter>(
         runtime::FrameRouter::Parts{*orderer, *ledger, *relay, *consistency, *state_server, chain(),
                                     maybe_removed, accept_handoff, initial_members,
                                     options.accept_join_token, *permissions, contract_allowlist,
-                                    on_log_lost, joined_later},
+                                    on_log_lost, joined_later, cosign},
         std::move(known_logs));
     return out;
 }
@@ -542,7 +573,7 @@ void Node::Components::create_member_backend() {
                     return lifecycle::identity_notice(*generation, *status_exchange, *cluster_join);
                 }},
         backend::NodeBackend::Parts{chain(), pool_index, *admission, *relay, *orderer, *ledger,
-                                    *network, *accounts,
+                                    *network, *accounts, *attestation,
                                     options.rpc_consistent ? consistency.get() : nullptr});
 }
 
@@ -595,6 +626,7 @@ void Node::Components::stop() {
         chain_repair->stop();
     }
     log_index.reset();
+    block_tree.reset();
     if (cluster_join) {
         cluster_join->stop();
     }

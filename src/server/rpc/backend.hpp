@@ -21,6 +21,10 @@
 #include <string>
 #include <vector>
 
+namespace otento::attestor {
+class Attestor;
+}
+
 namespace otento::rpc {
 
 /// Answer to a submitted transaction: its hash, or geth's text (JSON-RPC -32000).
@@ -146,6 +150,9 @@ class Backend {
 
     /// Returns the provider of the session guarantees, or null if this node gives none.
     [[nodiscard]] virtual consistency::Service* sessions() const { return nullptr; }
+
+    /// Returns the component that cosigns checkpoints and makes proofs, or null if there is none.
+    [[nodiscard]] virtual attestor::Attestor* attestation() const { return nullptr; }
 
     /// The accounts this node signs for.
     [[nodiscard]] virtual LocalAccounts& local_accounts() = 0;

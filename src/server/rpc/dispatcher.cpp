@@ -525,6 +525,7 @@ std::vector<Method> all_methods() {
     add_permission_list_methods(out);
     add_permission_change_methods(out);
     add_genesis_methods(out);
+    add_attestation_methods(out);
     add_unsupported_methods(out);
     return out;
 }

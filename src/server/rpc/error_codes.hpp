@@ -109,4 +109,48 @@ inline constexpr ErrorCode GENESIS_FILE_MISSING{
     "GENESIS_FILE_MISSING", "The data directory of this node has no genesis file.",
     "Request the genesis file from a node that was initialised with 'otento init'."};
 
+inline constexpr ErrorCode BEYOND_HEAD{
+    "BEYOND_HEAD", "The requested tree size or block is beyond the end of this node's chain.",
+    "Retry when the node has caught up, or send the request to another node."};
+
+inline constexpr ErrorCode TREE_NOT_READY{"TREE_NOT_READY",
+                                          "The node is still hashing its headers, which it starts "
+                                          "at the first request for a checkpoint or proof.",
+                                          "Retry shortly."};
+
+inline constexpr ErrorCode COSIGNING_REFUSED{
+    "COSIGNING_REFUSED",
+    "The node cosigns no checkpoint, because it is not a member yet, has halted, or belongs to a "
+    "cluster that was restored without it.",
+    "Fix the problem that /readyz reports, and collect cosignatures from the other members."};
+
+inline constexpr ErrorCode ORIGIN_MISMATCH{
+    "ORIGIN_MISMATCH",
+    "The origin in the request does not have this node's domain and genesis hash.",
+    "Use this chain's policy, and start every node with the policy's domain in --attest.domain."};
+
+inline constexpr ErrorCode CHECKPOINT_MISMATCH{
+    "CHECKPOINT_MISMATCH",
+    "The root of a published checkpoint differs from the root of this node's chain at that size.",
+    "Treat this as an alarm: compare the node's blocks with the archive and with the other "
+    "members."};
+
+inline constexpr ErrorCode ATTESTATION_NOT_SET_UP{
+    "ATTESTATION_NOT_SET_UP", "The node has received no attested checkpoint since it started.",
+    "Run otento archive --attest. If it already runs, retry after its next round."};
+
+inline constexpr ErrorCode NOT_ATTESTED_YET{
+    "NOT_ATTESTED_YET",
+    "The newest published checkpoint does not include the requested transaction or block.",
+    "Retry after the next checkpoint. If none arrives, check the publisher and its witnesses."};
+
+inline constexpr ErrorCode TRANSACTION_NOT_FOUND{
+    "TRANSACTION_NOT_FOUND",
+    "A proof was requested for a transaction that is neither in a block nor in this node's pool.",
+    "Check the hash, and request the proof once the transaction has a receipt."};
+
+inline constexpr ErrorCode PROOF_TOO_LARGE{
+    "PROOF_TOO_LARGE", "The proof file would exceed the 16 MiB that verifiers accept.",
+    "Prove a balance instead of this transaction."};
+
 }  // namespace otento::rpc::error_codes

@@ -136,6 +136,7 @@ void add_raft_methods(std::vector<Method>& out);
 void add_member_methods(std::vector<Method>& out);       ///< otento_members
 void add_autopilot_methods(std::vector<Method>& out);    ///< otento_autopilot and what it is told
 void add_genesis_methods(std::vector<Method>& out);      ///< otento_genesis
+void add_attestation_methods(std::vector<Method>& out);  ///< otento: checkpoints and proofs
 void add_why_pending_methods(std::vector<Method>& out);  ///< otento_whyPending
 void add_permission_list_methods(std::vector<Method>& out);  ///< quorumPermission: what there is
 void add_permission_change_methods(

@@ -50,7 +50,9 @@ TEST(OperatorGuard, covers_every_method_that_changes_the_cluster) {
         const bool read_only = method.async == nullptr || method.name == "otento_members" ||
                                method.name == "otento_awaitBlock" ||
                                method.name == "otento_whyPending";
-        EXPECT_EQ(method.changes_cluster, of_cluster && !read_only) << method.name;
+        const bool changes_node = method.name == "otento_publishCheckpoint";
+        EXPECT_EQ(method.changes_cluster, changes_node || (of_cluster && !read_only))
+            << method.name;
     }
 }
 

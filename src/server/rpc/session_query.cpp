@@ -40,6 +40,7 @@ Reads reads_of(std::string_view method) {
         {"eth_syncing", Reads::nothing},
         {"eth_unsubscribe", Reads::nothing},
         {"otento_permissions", Reads::chain},
+        {"otento_proof", Reads::chain},
         {"personal_sendTransaction", Reads::chain},
         {"personal_signAndSendTransaction", Reads::chain},
         {"eth_getTransactionCount", Reads::pending_nonce},

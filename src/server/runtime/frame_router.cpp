@@ -138,6 +138,13 @@ void FrameRouter::on_question(p2p::Question question) {
         } else {
             answer(sync::encode_log_status({}));
         }
+    } else if (const auto* wanted = std::get_if<sync::GetCosignature>(&*decoded)) {
+        if (question.raft_id == 0) {
+            answer(sync::encode_head_cosignature(
+                {.rejection = "the member does not know the joining node yet"}));
+        } else if (!parts_.cosign(*wanted, answer)) {
+            answer(sync::encode_head_cosignature({.rejection = "the member is busy"}));
+        }
     } else if (question.raft_id != 0) {
         answer_member(*decoded, answer);
     } else if (std::holds_alternative<sync::OpenState>(*decoded)) {

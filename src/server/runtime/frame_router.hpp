@@ -39,6 +39,9 @@ class FrameRouter final : public p2p::NetworkEvents {
         std::function<void()> log_lost;  ///< A member knows this node's ID with another Raft log.
         /// Returns true for a member that joined after the end of this node's log.
         std::function<bool(const p2p::NodeKey&)> joined_later;
+        /// Cosigns a checkpoint on another thread and passes on the encoded response. Returns false
+        /// if too many tasks are waiting.
+        std::function<bool(const sync::GetCosignature&, std::function<void(Bytes)>)> cosign;
     };
     FrameRouter(Parts parts, sync::KnownLogs known_logs)
         : parts_(std::move(parts)), known_logs_(std::move(known_logs)) {}

@@ -29,6 +29,9 @@ class FakeBackend final : public Backend {
     explicit FakeBackend(std::shared_ptr<FakeChain> chain_of_test)
         : chain(std::move(chain_of_test)) {}
 
+    [[nodiscard]] attestor::Attestor* attestation() const override { return member_attestor; }
+    attestor::Attestor* member_attestor = nullptr;
+
     [[nodiscard]] std::shared_ptr<const chain::ChainView> view() const override {
         ++views_taken;
         return chain;
