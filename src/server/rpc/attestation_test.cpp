@@ -9,6 +9,9 @@ namespace {
 class AttestationTest : public RpcTest {
   protected:
     AttestationTest() {
+        Options options;
+        options.modules = {"otento"};
+        restart(std::move(options));
         backend.member_attestor = &node;
         chain().mine({transfer(0, LOGGER)});
         chain().mine({transfer(1, LOGGER)});
