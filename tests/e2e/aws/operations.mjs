@@ -48,7 +48,7 @@ export class Operations {
         return until(`the stack's state is ${state}`, async () => {
             const explained = await this.account.explain();
             if (explained.state === state) return explained;
-            await sleep(1000);
+            await sleep(2000);
             throw new Error(explained.summary);
         }, WAIT_SECONDS);
     }
@@ -69,13 +69,13 @@ export class Operations {
     async archiveHead() {
         // The command can fail while the archiver merges files.
         return Number(await until('the archive is readable',
-            () => this.account.shell(`otento archive head s3://${this.account.outputs.ArchiveBucket}/ledger`)));
+            () => this.account.read(`otento archive head s3://${this.account.outputs.ArchiveBucket}/ledger`)));
     }
 
     /** Waits until the archive has every transaction that is confirmed now. */
     async archived() {
         const { number } = this.payer.confirmed.at(-1);
-        await until(`the archive has block ${number}`, async () => await this.archiveHead() >= number || sleep(500), WAIT_SECONDS);
+        await until(`the archive has block ${number}`, async () => await this.archiveHead() >= number || sleep(1500), WAIT_SECONDS);
     }
 
     upload() { return this.account.shell(deployPage('Prepare', 2)); }
@@ -93,6 +93,9 @@ export class Operations {
         assert.deepEqual(this.#ids(), ids, 'no task was replaced');
         assert.equal(await this.account.readSecret(this.account.names.Token), token);
     }
+
+    /** Changes parameters of the stack, and does not wait for ECS. */
+    deploy(parameters) { return this.account.shell(withValue(operatePage('Change the number of nodes'), 'Nodes=5', parameters)); }
 
     #deployImage(tag) { return this.account.shell(withValue(operatePage('Upgrade'), 'otento:2', `otento:${tag}`)); }
 
@@ -129,7 +132,7 @@ export class Operations {
     }
 
     async scale(nodes = this.ecs.settings.desired === 3 ? 5 : 3) {
-        await this.account.shell(withValue(operatePage('Change the number of nodes'), 'Nodes=5', `Nodes=${nodes}`));
+        await this.deploy(`Nodes=${nodes}`);
         await this.settle();
         const voters = nodes === 4 ? 3 : Math.min(nodes, 5);
         // A cluster that shrinks to four nodes keeps four voters.
@@ -191,10 +194,14 @@ export class Operations {
         return recovered.code === 0 ? 'recovered' : 'restored';
     }
 
-    async loseAllTasks() {
+    /** Loses all tasks. If `unarchived` is given, it runs last, and the archive does not get the blocks that it causes. */
+    async loseAllTasks(unarchived) {
         await this.archived();
         const guaranteed = await this.archiveHead();
+        this.account.s3.available = !unarchived;
+        await unarchived?.();
         this.ecs.running().forEach((task) => this.ecs.kill(task));
+        this.account.s3.available = true;
         const { archiveBlock } = await this.state('all-lost');
         assert.ok(archiveBlock >= guaranteed);
         this.payer.allowLossAfter(archiveBlock);
@@ -202,6 +209,7 @@ export class Operations {
         await this.account.shell(operatePage('Restore after all nodes are lost'));
         await this.settle();
         assert.deepEqual([this.#ids(), this.ecs.settings.revision], [ids, revision], 'the waiting tasks restored in place');
+        return archiveBlock;
     }
 
     /**
@@ -265,6 +273,17 @@ export class Operations {
         this.image = '1';
         this.#tokenVersion = 1;
         await this.account.shell(deployPage('Start from an existing ledger'), { ARCHIVE: bucket });
+        this.payer.start();
+        await this.settle();
+    }
+
+    /** Creates a stack from an archive with a RestoreBlock that is not its last block. */
+    async createWithWrongBlock(bucket) {
+        const script = withValue(deployPage('Start from an existing ledger'), '$(otento archive head s3://$ARCHIVE/ledger)', '1');
+        await this.account.shell(withValue(script, 'otento-fleet explain ledger --wait', ''), { ARCHIVE: bucket });
+        await until('explain warns about the block', async () =>
+            (await this.state('all-lost')).warnings.some((text) => text.includes('RestoreBlock names block 1,')) || sleep(2000), WAIT_SECONDS);
+        await this.account.shell(operatePage('Restore after all nodes are lost'));
         this.payer.start();
         await this.settle();
     }
