@@ -1,0 +1,57 @@
+// Checks a sequence of block hashes against an attested checkpoint, and against a checkpoint that
+// the auditor kept.
+#pragma once
+
+#include <tools/proof/attestation.hpp>
+
+namespace otento::attest {
+
+/// What an auditor demands of a history.
+struct Requirements {
+    tlog::Policy policy;
+    /// A checkpoint that the auditor kept, which the history must contain. Its signatures and its
+    /// origin do not matter, so it still applies after the policy has changed.
+    std::optional<tlog::TreeHead> since = {};
+    uint64_t max_age_s = 0;  ///< Maximum age of the checkpoint; 0 allows any age.
+};
+
+/// Verifies the signatures and the age of the checkpoint that `source` has published.
+/// @param note  The signed checkpoint; empty if `source` has none, which is an error.
+[[nodiscard]] ToolResult<proof::Attestation> accept_published(
+    const Requirements& requirements, const std::optional<std::string>& note,
+    std::string_view source, uint64_t now_s);
+
+/// Rebuilds the tree from block 0, and compares it with each checkpoint as it reaches its size.
+class HistoryCheck {
+  public:
+    /// @param subject  Names the blocks in errors, such as "the archive /srv/archive".
+    HistoryCheck(std::string subject, const std::optional<tlog::TreeHead>& since)
+        : subject_(std::move(subject)), since_(since) {}
+
+    /// Sets the attested tree that the blocks must form. Its size must be at least size().
+    void expect(const tlog::TreeHead& attested);
+    /// Adds the hash of block number size(). The caller must have computed it from the header.
+    void add(const Hash& block_hash);
+
+    /// Fails if the blocks so far contradict a checkpoint.
+    [[nodiscard]] ToolResult<void> check_so_far() const;
+    /// Fails unless the blocks match both checkpoints and reach their sizes.
+    [[nodiscard]] ToolResult<void> finish() const;
+
+    [[nodiscard]] uint64_t size() const noexcept { return tree_.size(); }
+    [[nodiscard]] tlog::TreeHead head() const { return tree_.head(); }
+
+  private:
+    void compare();
+
+    std::string subject_;
+    std::optional<tlog::TreeHead> since_;
+    tlog::TreeHead attested_;
+    tlog::RootBuilder tree_;
+    std::optional<ToolError> mismatch_;
+};
+
+/// Returns the sentence that says which of the blocks up to `head` a checkpoint attests.
+[[nodiscard]] std::string describe_coverage(uint64_t attested_size, uint64_t head);
+
+}  // namespace otento::attest
