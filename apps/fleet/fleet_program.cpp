@@ -96,6 +96,15 @@ std::vector<cli::Flag> fleet_flags(FleetOptions& options) {
          .value = {toggle, options.wallet},
          .help = "Also run a demo wallet, with a company coin and a dozen funded example users",
          .commands = {"up"}},
+        {.names = {"attest"},
+         .value = {toggle, options.attest},
+         .help = "Also archive the chain and publish signed checkpoints of it, in DIR/attest",
+         .commands = {"up"}},
+        {.names = {"witness"},
+         .value = cli::each(text, options.witnesses),
+         .help = "A witness that must cosign the checkpoints, as 'VERIFIER-KEY URL'. Repeat the "
+                 "flag for each witness",
+         .commands = {"up"}},
         {.names = {"permissioned"},
          .value = {text, options.organisation},
          .help = "Enable on-chain permissions for this organisation, with the first three accounts "

@@ -20,6 +20,7 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
     variables.read("OTENTO_GENESIS", out.genesis);
     variables.read_if_set("OTENTO_ARCHIVE", out.archive);
     variables.read_if_set("OTENTO_RESTORE", out.restore);
+    variables.read_if_set("OTENTO_ATTEST_DOMAIN", out.attest_domain);
     variables.read_if_set("OTENTO_CONTROL", out.control);
     variables.read_if_set("OTENTO_CLUSTER", out.cluster);
     variables.read_if_set("OTENTO_SERVICE", out.service);
@@ -107,6 +108,12 @@ std::vector<std::string> node_command_line(const TaskSettings& settings,
     add("--shutdown.delay", "15");  // The load balancer checks health every five seconds.
     if (!settings.archive.empty()) {
         add("--archive", settings.archive);
+    }
+    if (!settings.attest_domain.empty()) {
+        add("--attest.domain", settings.attest_domain);
+        add("--http.api", "eth,net,web3,otento");
+        // That namespace also has methods that change the cluster.
+        add("--rpc.operator-token", "remote");
     }
     out.insert(out.end(), flags.begin(), flags.end());
     return out;

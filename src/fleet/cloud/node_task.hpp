@@ -20,6 +20,9 @@ struct TaskSettings {
     /// Block number at which the chain's backup archive must end to be restored without a request
     /// from the operator. The task restores only if no member runs. Empty disables this.
     std::string restore{};
+    /// Domain of the ledger's transparency log. If it is set, the node serves proofs to clients,
+    /// and the task gives it the checkpoints that appear in the archive.
+    std::string attest_domain{};
     /// Location of the tasks' reports and the operator's requests, as s3://BUCKET/PREFIX. Empty
     /// disables both.
     std::string control{};

@@ -70,6 +70,17 @@ TEST(NodeTask, always_uses_the_same_node_command_line) {
     EXPECT_EQ(std::ranges::count(line, "--archive"), 0);
 }
 
+TEST(NodeTask, serves_proofs_only_together_with_the_operator_guard) {
+    Words variables = TASK_VARIABLES;
+    for (const int expected : {0, 1}) {
+        const auto line = node_command_line(*settings_of(variables), {}, {});
+        for (const char* const word : {"eth,net,web3,otento", "remote", "ledger.example"}) {
+            EXPECT_EQ(std::ranges::count(line, word), expected) << word;
+        }
+        variables["OTENTO_ATTEST_DOMAIN"] = "ledger.example";
+    }
+}
+
 class Announcement : public ::testing::Test {
   protected:
     Result<void, aws::Failure> tell() {

@@ -89,6 +89,11 @@ void print_table(Value status) {
     if (const std::string_view url = text_of(status, "wallet"); !url.empty()) {
         fmt::print("  wallet    {}\n", url);
     }
+    if (const auto attestation = status.find("attestation")) {
+        fmt::print("  archive   {}\n  policy    {}  (for auditors)\n  publisher {}\n",
+                   printable(text_of(*attestation, "archive")),
+                   printable(text_of(*attestation, "policy")), text_of(*attestation, "metrics"));
+    }
     if (const std::string_view url = text_of(status, "page"); !url.empty()) {
         fmt::print("  page      {}  (status page for browsers)\n", url);
     }

@@ -30,6 +30,9 @@ struct FleetOptions {
     std::string balancer = "127.0.0.1:8500";  ///< HOST:PORT of the load balancer, or "none".
     std::string page = "127.0.0.1:8501";      ///< HOST:PORT of the status page, or "none".
     bool wallet = false;                      ///< If true, the fleet also runs a demo wallet.
+    bool attest = false;                      ///< If true, the fleet also publishes checkpoints.
+    /// The witnesses of the checkpoints, each as a verifier key and a URL.
+    std::vector<std::string> witnesses{};
     /// Organisation that administers on-chain permissions. Empty disables on-chain permissions.
     std::string organisation{};
     uint32_t drain_s = 60;   ///< Seconds that clients may stay connected to a leaving node.

@@ -52,6 +52,9 @@ Result<void, std::string> check_settings(const FleetOptions& options, size_t nod
     TRY_VOID(check_address("balancer", options.balancer));
     TRY_VOID(check_address("status-page", options.page));
     TRY_VOID(tls_files(options));
+    if (!options.witnesses.empty() && !options.attest) {
+        return Err(std::string("--witness needs --attest"));
+    }
     return machine::check_node_flags(options.arguments, nodes);
 }
 
@@ -72,6 +75,8 @@ std::vector<std::string> apply_settings(const FleetOptions& options, machine::Fl
     apply("operator-token", fleet.operator_token, options.operator_token);
     apply("tls-cert", fleet.tls_certificate, tls_path(options, options.tls_certificate));
     apply("tls-key", fleet.tls_key, tls_path(options, options.tls_key));
+    apply("attest", fleet.publisher.enabled, options.attest);
+    apply("witness", fleet.publisher.witnesses, options.witnesses);
     fleet.fixed_balancer = fleet.fixed_balancer || options.given.contains("balancer");
     fleet.fixed_page = fleet.fixed_page || options.given.contains("status-page");
     if (!options.arguments.empty() && options.arguments != fleet.flags) {

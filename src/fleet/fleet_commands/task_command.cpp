@@ -224,8 +224,12 @@ class NodeTask {
             !is_due(next_archiver_s_, RETRY_S)) {
             return;
         }
-        const auto started = machine::start_attached(
-            {sibling_node_program(), "archive", "--from", datadir_, "--to", settings_.archive});
+        std::vector<std::string> line{sibling_node_program(), "archive", "--from", datadir_, "--to",
+                                      settings_.archive};
+        if (!settings_.attest_domain.empty()) {
+            line.emplace_back("--attest.deliver");
+        }
+        const auto started = machine::start_attached(line);
         if (started) {
             archiver_ = *started;
         } else {

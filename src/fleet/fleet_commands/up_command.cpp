@@ -151,6 +151,7 @@ void remove_files(const std::string& folder) {
         fs::remove_all(node, error);
     }
     fs::remove_all(folder + "/wallet", error);
+    fs::remove_all(folder + "/attest", error);
     for (const char* name :
          {"accounts.js", "accounts.json", "cluster.json", "fleet.json", "fleet.log", "fleet.sock",
           "genesis.json", "haproxy.cfg", "haproxy.log", "haproxy.pem", "haproxy.sock", "join.token",
@@ -252,6 +253,10 @@ Done fleet_up(const FleetOptions& options) {
         return Err(
             std::string("cannot add a wallet to a running fleet: to apply these settings, run "
                         "'otento-fleet down', then this command again"));
+    }
+    if (options.attest && !fleet->publisher.enabled) {
+        return Err(std::string(
+            "cannot add --attest to a running fleet: run 'otento-fleet down', then this command"));
     }
     if (options.nodes != 0 && options.nodes != fleet->nodes.size()) {
         fmt::print(stderr,

@@ -54,6 +54,10 @@ std::vector<std::string> obstacles_in(Value status) {
     if (text_of(status, "walletAnswers") == "false") {
         out.push_back(service_cause(status, machine::WALLET_NAME, "the wallet does not respond"));
     }
+    if (const auto attestation = status.find("attestation");
+        attestation && text_of(*attestation, "running") == "false") {
+        out.push_back(service_cause(status, machine::PUBLISHER_NAME, "the publisher does not run"));
+    }
     std::erase(out, std::string());
     return out;
 }

@@ -16,6 +16,7 @@ namespace otento::machine {
 /// contain a space, so no node can have the same name.
 inline constexpr const char* BALANCER_NAME = "the balancer";
 inline constexpr const char* WALLET_NAME = "the wallet";
+inline constexpr const char* PUBLISHER_NAME = "the publisher";
 
 /// Describes why a control request failed.
 struct ControlError {

@@ -67,6 +67,20 @@ void write_upgrade(Writer& out, const Upgrade& upgrade) {
     out.end_object();
 }
 
+void write_publisher(Writer& out, const Publisher& publisher) {
+    out.begin_object();
+    out.key("witnesses").begin_array();
+    for (const std::string& witness : publisher.witnesses) {
+        out.string(witness);
+    }
+    out.end_array();
+    out.key("metrics").string(publisher.metrics);
+    out.key("nodes").string(publisher.nodes);
+    out.key("process");
+    write_process(out, publisher.process);
+    out.end_object();
+}
+
 std::string string_of(Value object, std::string_view key) {
     return std::string(text_of(object, key));
 }
@@ -95,6 +109,17 @@ Node node_of(Value value) {
             .ws_port = number_of<uint16_t>(value, "wsPort"),
             .auth_port = number_of<uint16_t>(value, "authPort"),
             .log_offset = number_of<uint64_t>(value, "logOffset")};
+}
+
+Publisher publisher_of(Value value) {
+    Publisher out{.enabled = true,
+                  .metrics = string_of(value, "metrics"),
+                  .nodes = string_of(value, "nodes"),
+                  .process = process_of(value, "process")};
+    for (const Value witness : jsonrpc::elements_of(value, "witnesses")) {
+        out.witnesses.emplace_back(witness.text());
+    }
+    return out;
 }
 
 Upgrade upgrade_of(Value value) {
@@ -149,6 +174,10 @@ std::string to_json(const Fleet& fleet) {
     out.key("signsPermissions").boolean(fleet.signs_permissions);
     out.key("upgrade");
     write_upgrade(out, fleet.upgrade);
+    if (fleet.publisher.enabled) {
+        out.key("publisher");
+        write_publisher(out, fleet.publisher);
+    }
     out.key("flags").begin_array();
     for (const std::string& flag : fleet.flags) {
         out.string(flag);
@@ -196,6 +225,9 @@ Result<Fleet, std::string> from_json(std::string text) {
               .signs_permissions = text_of(root, "signsPermissions") == "true"};
     if (root.find("operatorToken")) {
         out.operator_token = string_of(root, "operatorToken");
+    }
+    if (const auto publisher = root.find("publisher")) {
+        out.publisher = publisher_of(*publisher);
     }
     if (const auto upgrade = root.find("upgrade")) {
         out.upgrade = upgrade_of(*upgrade);

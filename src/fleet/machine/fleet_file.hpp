@@ -59,6 +59,17 @@ struct Upgrade {
 /// Returns the name that fleet.json and the fleet's status use for this state of an upgrade.
 [[nodiscard]] std::string_view to_string(Upgrade::State state);
 
+/// The archiver that publishes checkpoints of the fleet's chain. See host_publisher.cpp.
+struct Publisher {
+    bool enabled = false;
+    /// The outside witnesses, each as a verifier key and a URL with a space between them.
+    std::vector<std::string> witnesses{};
+    std::string metrics{};  ///< HOST:PORT at which the process serves its metrics.
+    std::string nodes{};    ///< The comma-separated node URLs with which the process was started.
+    Process process{};
+    friend bool operator==(const Publisher&, const Publisher&) = default;
+};
+
 struct Fleet {
     std::vector<Node> nodes{};
     /// Number of nodes ever created. It determines the next node's default name and ports.
@@ -93,6 +104,7 @@ struct Fleet {
     std::string plain_balancer{};
     /// If true, the nodes sign quorumPermission changes with the keys in accounts.json.
     bool signs_permissions = false;
+    Publisher publisher{};
     friend bool operator==(const Fleet&, const Fleet&) = default;
 
     [[nodiscard]] Node* find(std::string_view name);

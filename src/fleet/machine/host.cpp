@@ -109,6 +109,7 @@ Result<void, std::string> Host::run(bool (*stop_wanted)()) {
         kill_overdue();
         observe();
         supervise_upgrade();
+        supervise_publisher();
         log_warnings();
         pause_ms = act();
     }
@@ -572,6 +573,7 @@ std::string Host::status() const {
         out.key("walletAnswers")
             .boolean(runs(fleet_.wallet_process) && is_listening(fleet_.wallet));
     }
+    describe_publisher(out);
     out.key("waits").string(wait_reason_);
     describe_health(out);
     out.key("nodes").begin_array();
@@ -666,11 +668,13 @@ void Host::stop_all() {
     down_ = true;
     const uint64_t deadline_ms = unix_ms() + STOP_TIMEOUT_MS;
     const auto any_runs = [this] {
-        return std::ranges::any_of(fleet_.nodes,
+        return runs(fleet_.publisher.process) ||
+               std::ranges::any_of(fleet_.nodes,
                                    [](const Node& node) { return runs(node.process); });
     };
     send_signal(fleet_.haproxy, SIGTERM);
     send_signal(fleet_.wallet_process, SIGTERM);
+    send_signal(fleet_.publisher.process, SIGTERM);
     for (const Node& node : fleet_.nodes) {
         send_signal(node.process, SIGTERM);
     }

@@ -70,6 +70,14 @@ class Host {
     /// Writes the JSON fields `failures`, `warnings` and `upgrade` of the fleet's status to `out`.
     void describe_health(jsonrpc::Writer& out) const;
 
+    // Defined in host_publisher.cpp.
+    /// Keeps the publisher of checkpoints running, and restarts it when the set of nodes changes.
+    void supervise_publisher();
+    /// Starts the publisher. On the first start, it creates the log key.
+    [[nodiscard]] Result<void, std::string> start_publisher(const std::string& nodes);
+    /// Writes the JSON field `attestation` of the fleet's status to `out`, if there is a publisher.
+    void describe_publisher(jsonrpc::Writer& out) const;
+
     void observe();
     void record_state_changes();
     [[nodiscard]] std::string_view state_of(const Node& node) const;
@@ -135,6 +143,8 @@ class Host {
     uint64_t wallet_next_ms_ = 0;  ///< Earliest Unix time for the next start of the wallet.
     /// Earliest Unix time for the next start of the load balancer.
     uint64_t balancer_next_ms_ = 0;
+    /// Earliest Unix time for the next start of the publisher.
+    uint64_t publisher_next_ms_ = 0;
     bool down_ = false;
 };
 

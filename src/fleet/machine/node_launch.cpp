@@ -116,8 +116,8 @@ std::vector<uint16_t> ports_of(const Fleet& fleet, std::string_view except) {
             out.insert(out.end(), {node.p2p_port, node.raft_port, node.http_port});
         }
     }
-    for (const std::string& address :
-         {fleet.balancer, fleet.plain_balancer, fleet.page, fleet.wallet}) {
+    for (const std::string& address : {fleet.balancer, fleet.plain_balancer, fleet.page,
+                                       fleet.wallet, fleet.publisher.metrics}) {
         out.push_back(static_cast<uint16_t>(std::atoi(address.c_str() + (address.rfind(':') + 1))));
     }
     return out;

@@ -47,6 +47,7 @@ void adopt_orphans(const std::string& folder, Fleet& fleet) {
     }
     adopt(fleet.haproxy, {"-db", "-f", folder + "/haproxy.cfg"});
     adopt(fleet.wallet_process, {"serve", "--demo", "--dir", folder + "/wallet"});
+    adopt(fleet.publisher.process, {"--attest", folder + "/attest/policy"});
 }
 
 }  // namespace otento::machine
