@@ -72,6 +72,26 @@ Parameters:
     Type: String
     Default: ""
     Description: Name of an S3 bucket with an archive under ledger/, which the stack continues instead of creating a bucket. Set it only when you create the stack
+  ObjectLockDays:
+    Type: Number
+    Default: 0
+    MinValue: 0
+    MaxValue: 36500
+    Description: Days for which S3 Object Lock keeps every new object version of the archive, in compliance mode, which no account can shorten. 0 locks nothing. Ignored with ExistingArchive
+  AttestDomain:
+    Type: String
+    Default: ""
+    AllowedPattern: "[A-Za-z0-9._-]{0,253}"
+    Description: DNS name with which the name of the ledger's transparency log begins. If it is set, clients can request proofs. Never change it afterwards
+  LogKeySecret:
+    Type: String
+    Default: ""
+    Description: Full ARN of the Secrets Manager secret that holds the file from 'otento attest key'. If it is set, a separate task publishes checkpoints. Needs AttestDomain
+  Witnesses:
+    Type: String
+    Default: ""
+    AllowedPattern: '^$|^[^\s,]+ https?://[^\s,]+(,[^\s,]+ https?://[^\s,]+)*$'
+    Description: Outside witnesses, separated by commas, each as its verifier key, a space and its URL. A majority of them must cosign each checkpoint
   Certificate:
     Type: String
     Default: ""
@@ -107,10 +127,19 @@ Mappings:
     "8": { MaximumPercent: 113, Bootstrap: "5", Majority: 3, Tolerance: 2 }
     "9": { MaximumPercent: 112, Bootstrap: "5", Majority: 3, Tolerance: 2 }
 
+Rules:
+  PublisherNeedsDomain:
+    RuleCondition: !Not [!Equals [!Ref LogKeySecret, ""]]
+    Assertions: [{ Assert: !Not [!Equals [!Ref AttestDomain, ""]], AssertDescription: LogKeySecret needs AttestDomain }]
+
 Conditions:
   Encrypted: !Not [!Equals [!Ref Certificate, ""]]
   Restores: !Not [!Equals [!Ref RestoreBlock, ""]]
   OwnsArchive: !Equals [!Ref ExistingArchive, ""]
+  Locks: !Not [!Equals [!Ref ObjectLockDays, "0"]]
+  Attests: !Not [!Equals [!Ref AttestDomain, ""]]
+  Publishes: !Not [!Equals [!Ref LogKeySecret, ""]]
+  LacksWitnesses: !And [!Condition Publishes, !Equals [!Ref Witnesses, ""]]
   HasClientRange: !Not [!Equals [!Ref ClientRange, ""]]
   HasJoinToken: !Not [!Equals [!Ref JoinToken, ""]]
   HasNodeFlags: !Not [!Equals [!Ref NodeFlags, ""]]
@@ -137,6 +166,12 @@ Resources:
     UpdateReplacePolicy: Retain
     Properties:
       VersioningConfiguration: { Status: Enabled }
+      # In a locked bucket, a deletion or an overwrite only hides the old version, which expires when its retention has ended.
+      ObjectLockEnabled: !If [Locks, true, !Ref AWS::NoValue]
+      ObjectLockConfiguration: !If
+        - Locks
+        - { ObjectLockEnabled: Enabled, Rule: { DefaultRetention: { Mode: COMPLIANCE, Days: !Ref ObjectLockDays } } }
+        - !Ref AWS::NoValue
       # The archiver deletes small files after merging them, and every task rewrites its report once a minute.
       LifecycleConfiguration:
         Rules:
@@ -280,6 +315,7 @@ Resources:
             # No program reads this variable. A new value makes ECS replace the tasks, and new tasks accept the new token.
             - { Name: OTENTO_TOKEN_VERSION, Value: !Ref TokenVersion }
             - !If [Restores, { Name: OTENTO_RESTORE, Value: !Ref RestoreBlock }, !Ref AWS::NoValue]
+            - !If [Attests, { Name: OTENTO_ATTEST_DOMAIN, Value: !Ref AttestDomain }, !Ref AWS::NoValue]
           Secrets: [{ Name: OTENTO_JOIN_TOKEN, ValueFrom: !Ref Token }]
           # A new node is healthy once it is in sync and has all old blocks. It stays healthy while the cluster has no leader.
           # Images of release ec390ea have no `health` command and exit with code 2, so they are checked with `otento status`.
@@ -334,6 +370,82 @@ Resources:
               - { Effect: Allow, Action: "ecs:UpdateTaskProtection", Resource: !Sub "arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task/${Cluster}/*" }
               - { Effect: Allow, Action: ["secretsmanager:ListSecretVersionIds", "secretsmanager:GetSecretValue"], Resource: !Ref Token }
               - { Effect: Allow, Action: "s3:GetObject", Resource: !Sub "arn:${AWS::Partition}:s3:::${Files}/genesis.json" }
+
+  # The publisher of checkpoints has its own task and roles, so that no node can read the log key.
+  PublisherService:
+    Type: AWS::ECS::Service
+    Condition: Publishes
+    DependsOn: Service
+    Properties:
+      ServiceName: !Sub "${AWS::StackName}-publisher"
+      Cluster: !Ref Cluster
+      TaskDefinition: !Ref PublisherTask
+      DesiredCount: 1
+      LaunchType: FARGATE
+      DeploymentConfiguration: { DeploymentCircuitBreaker: { Enable: true, Rollback: true } }
+      NetworkConfiguration:
+        AwsvpcConfiguration: { Subnets: !Ref Subnets, SecurityGroups: [!Ref Clients], AssignPublicIp: DISABLED }
+  PublisherTask:
+    Type: AWS::ECS::TaskDefinition
+    Condition: Publishes
+    Properties:
+      Family: !Sub "${AWS::StackName}-publisher"
+      RequiresCompatibilities: [FARGATE]
+      NetworkMode: awsvpc
+      Cpu: "256"
+      Memory: "1024"
+      ExecutionRoleArn: !GetAtt PublisherStartRole.Arn
+      TaskRoleArn: !GetAtt PublisherRole.Arn
+      ContainerDefinitions:
+        - Name: publisher
+          Image: !Ref Image
+          EntryPoint: [sh, -ec]
+          # The endpoint is listed three times, so that the load balancer passes the requests to several members. The nodes take
+          # each checkpoint from the archive, because the publisher has no operator token.
+          Command:
+            - >-
+              cd "$(mktemp -d)"; printenv LOG_KEY >log.key; unset LOG_KEY;
+              otento attest policy --log-key log.key ${WITNESSES:+--witness "$WITNESSES"} >policy; cat policy;
+              exec otento archive --json --from "$ENDPOINT,$ENDPOINT,$ENDPOINT" --to "$ARCHIVE" --snapshot-bytes 0
+              --attest policy --log-key log.key --attest.deliver=false
+          Environment:
+            - { Name: ENDPOINT, Value: !Sub ["${Scheme}://${Host}:8545", { Scheme: !If [Encrypted, https, http], Host: !If [HasDomain, !Ref Domain, !GetAtt Balancer.DNSName] }] }
+            - { Name: ARCHIVE, Value: !Sub ["s3://${Bucket}/ledger", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }] }
+            - { Name: WITNESSES, Value: !Ref Witnesses }
+          Secrets: [{ Name: LOG_KEY, ValueFrom: !Ref LogKeySecret }]
+          LogConfiguration:
+            LogDriver: awslogs
+            Options: { awslogs-group: !Ref Logs, awslogs-region: !Ref AWS::Region, awslogs-stream-prefix: publisher }
+  PublisherStartRole:
+    Type: AWS::IAM::Role
+    Condition: Publishes
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{ Effect: Allow, Principal: { Service: ecs-tasks.amazonaws.com }, Action: sts:AssumeRole }]
+      ManagedPolicyArns: [!Sub "arn:${AWS::Partition}:iam::aws:policy/service-role/AmazonECSTaskExecutionRolePolicy"]
+      Policies:
+        - PolicyName: log-key
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement: [{ Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: !Ref LogKeySecret }]
+  PublisherRole:
+    Type: AWS::IAM::Role
+    Condition: Publishes
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{ Effect: Allow, Principal: { Service: ecs-tasks.amazonaws.com }, Action: sts:AssumeRole }]
+      Policies:
+        - PolicyName: archive
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement:
+              - Effect: Allow
+                Action: ["s3:GetObject", "s3:PutObject", "s3:DeleteObject", "s3:ListBucket"]
+                Resource:
+                  - !Sub ["arn:${AWS::Partition}:s3:::${Bucket}", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }]
+                  - !Sub ["arn:${AWS::Partition}:s3:::${Bucket}/ledger/*", { Bucket: !If [OwnsArchive, !Ref Archive, !Ref ExistingArchive] }]
 
   # The role of the reconciling Lambda function. Only this role may change the registry and the target group.
   FunctionRole:
@@ -571,6 +683,20 @@ Resources:
       LogGroupName: !Ref Logs
       FilterPattern: "{ $.archiveLagSeconds >= -1 }"
       MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: ArchiveLagSeconds, MetricValue: $.archiveLagSeconds }]
+  WitnessedCheckpointMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: Publishes
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: '{ $.attestation.state = "published" && $.attestation.witnessesDown = 0 }'
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: WitnessedCheckpoints, MetricValue: "1" }]
+  HistoryConflictMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: Publishes
+    Properties:
+      LogGroupName: !Ref Logs
+      FilterPattern: '{ $.attestation.state = "conflict" }'
+      MetricTransformations: [{ MetricNamespace: !Sub "Otento/${AWS::StackName}", MetricName: HistoryConflicts, MetricValue: "1" }]
   DiskMetric:
     Type: AWS::Logs::MetricFilter
     Properties:
@@ -669,6 +795,36 @@ Resources:
       TreatMissingData: breaching
       AlarmActions: [!Ref AlarmTopic]
       OKActions: [!Ref AlarmTopic]
+  CheckpointAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: Publishes
+    Properties:
+      AlarmDescription: A witness is down or slow, or no checkpoint is being published. Payments are not affected. Read the publisher's log
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: WitnessedCheckpoints
+      Statistic: Sum
+      Period: 60
+      EvaluationPeriods: 10
+      Threshold: 1
+      ComparisonOperator: LessThanThreshold
+      TreatMissingData: breaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
+  HistoryConflictAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: Publishes
+    Properties:
+      AlarmDescription: A member, a witness or the archive has another history than the others. Read the publisher's log
+      Namespace: !Sub "Otento/${AWS::StackName}"
+      MetricName: HistoryConflicts
+      Statistic: Sum
+      Period: 60
+      EvaluationPeriods: 1
+      Threshold: 1
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      TreatMissingData: notBreaching
+      AlarmActions: [!Ref AlarmTopic]
+      OKActions: [!Ref AlarmTopic]
   DiskAlarm:
     Type: AWS::CloudWatch::Alarm
     Properties:
@@ -750,6 +906,9 @@ Outputs:
   WarningJoinToken:
     Condition: HasJoinToken
     Value: The join token is a parameter, and running tasks keep accepting an old value. Empty JoinToken and raise TokenVersion.
+  WarningWitnesses:
+    Condition: LacksWitnesses
+    Value: The checkpoints have no outside witness, so they do not exclude a second history. Set Witnesses.
   WarningNodes:
     Condition: TooFewNodes
     Value: With fewer than three nodes, the loss of one task stops the ledger. Set Nodes to 3 or 5.

@@ -66,3 +66,40 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Node {{ $labels.instance }} lacks old blocks and is not downloading them."
+
+  # These rules use the metrics of `otento archive --attest.metrics`. Give its scrape job a name that does not start with "otento".
+  - name: otento-publisher
+    rules:
+      - alert: OtentoWitnessDown
+        # A witness that needs longer than --attest.timeout counts as down.
+        expr: otento_publisher_witness_up == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Witness {{ $labels.witness }} is down or slow, and does not cosign checkpoints. Payments are not affected."
+
+      - alert: OtentoWitnessConflict
+        expr: otento_publisher_witness_conflict == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "Witness {{ $labels.witness }} has cosigned a history that the archive does not continue."
+
+      - alert: OtentoMemberConflict
+        expr: otento_publisher_member_conflict == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "Member {{ $labels.member }} has other blocks than the archive."
+
+      - alert: OtentoArchiveConflict
+        expr: otento_publisher_archive_conflict == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The archive of publisher {{ $labels.instance }} has lost or changed blocks."
+
+      - alert: OtentoCheckpointStale
+        # The last known value keeps the alert firing for a day after the publisher has exited.
+        expr: time() - max by (job) (max_over_time(otento_publisher_checkpoint_timestamp_seconds[1d])) > 600
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Publisher {{ $labels.job }} has published no checkpoint for a quarter of an hour."

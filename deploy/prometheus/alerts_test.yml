@@ -138,3 +138,51 @@ tests:
           - exp_labels: { job: otento, instance: node1, severity: warning }
             exp_annotations:
               summary: Node node1 lacks old blocks and is not downloading them.
+
+  - name: A witness fires only when it stays down, and a conflict fires at once
+    interval: 1m
+    input_series:
+      - { series: 'otento_publisher_witness_up{job="publisher", instance="p1", witness="w1"}', values: 1 0 0 1x7 0x10 }
+      - { series: 'otento_publisher_witness_conflict{job="publisher", instance="p1", witness="w1"}', values: 0x9 1 }
+      - { series: 'otento_publisher_member_conflict{job="publisher", instance="p1", member="node2"}', values: 0x9 1 }
+      - { series: 'otento_publisher_archive_conflict{job="publisher", instance="p1"}', values: 0x9 1 }
+    alert_rule_test:
+      - { alertname: OtentoWitnessDown, eval_time: 2m, exp_alerts: [] }
+      - { alertname: OtentoWitnessConflict, eval_time: 9m, exp_alerts: [] }
+      - alertname: OtentoWitnessDown
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { job: publisher, instance: p1, witness: w1, severity: warning }
+            exp_annotations:
+              summary: Witness w1 is down or slow, and does not cosign checkpoints. Payments are not affected.
+      - alertname: OtentoWitnessConflict
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { job: publisher, instance: p1, witness: w1, severity: critical }
+            exp_annotations:
+              summary: Witness w1 has cosigned a history that the archive does not continue.
+      - alertname: OtentoMemberConflict
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { job: publisher, instance: p1, member: node2, severity: critical }
+            exp_annotations:
+              summary: Member node2 has other blocks than the archive.
+      - alertname: OtentoArchiveConflict
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { job: publisher, instance: p1, severity: critical }
+            exp_annotations:
+              summary: The archive of publisher p1 has lost or changed blocks.
+
+  - name: A publisher that has exited counts as stale
+    interval: 1m
+    input_series:
+      - { series: 'otento_publisher_checkpoint_timestamp_seconds{job="publisher", instance="p1"}', values: 0+60x20 }
+    alert_rule_test:
+      - { alertname: OtentoCheckpointStale, eval_time: 30m, exp_alerts: [] }
+      - alertname: OtentoCheckpointStale
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { job: publisher, severity: warning }
+            exp_annotations:
+              summary: Publisher publisher has published no checkpoint for a quarter of an hour.
