@@ -3,6 +3,8 @@
 #include <apps/shared/stop_signal.hpp>
 #include <apps/tools/archive_location.hpp>
 #include <apps/tools/failure.hpp>
+#include <apps/tools/policy_flags.hpp>
+#include <apps/tools/publisher_thread.hpp>
 #include <apps/tools/snapshot_thread.hpp>
 
 #include <tools/archive/catalog.hpp>
@@ -17,6 +19,7 @@
 #include <ledger/config/genesis.hpp>
 #include <tools/archive/error_codes.hpp>
 #include <tools/archiver/archiver.hpp>
+#include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/repair.hpp>
 #include <tools/archiver/snapshot.hpp>
 #include <tools/archiver/status_filter.hpp>
@@ -174,6 +177,19 @@ int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter,
                : 0;
 }
 
+/// Lets the publisher complete its work after the archiver has ended with the exit code `code`.
+int finish_publisher(PublisherThread& publisher, const Status& status, int code) {
+    if (code == 0) {
+        const auto published = stop_wanted() ? ToolResult<void>() : publisher.finish();
+        return published ? 0 : report_failure(published.error());
+    }
+    if (status.state == State::inconsistent || status.code == archiver::ARCHIVE_DIVERGED) {
+        publisher.raise_alarm(
+            {.code = status.code.value_or(follow::SOURCE_INCONSISTENT), .text = status.text});
+    }
+    return code;
+}
+
 int run_repair(archive::ObjectStore& store,
                std::span<const std::unique_ptr<follow::Source>> sources, std::string genesis,
                bool json) {
@@ -218,6 +234,29 @@ int run_repair(archive::ObjectStore& store,
     return 0;
 }
 
+/// Verifies the archive's files, and with --policy compares its blocks with the checkpoints.
+ToolResult<archive::VerifyReport> verify_blocks(const config::ToolOptions& tool,
+                                                archive::ObjectStore& store,
+                                                std::optional<PolicyCheck>& check) {
+    const SystemClock clock;
+    uint64_t reported_ns = clock.monotonic_ns();
+    const auto log_progress = [&](const archive::VerifyProgress& at) {
+        if (clock.monotonic_ns() - reported_ns >= 2 * NS_PER_SECOND) {
+            reported_ns = clock.monotonic_ns();
+            logger::info("archive", "verified {} of {} blocks ({} MB)", at.next, at.end,
+                         at.bytes >> 20);
+        }
+    };
+    const auto add_block = [&check](const archive::CheckedBlock& block) {
+        if (check) {
+            check->history.add(block.hash);
+        }
+    };
+    TRY(const archive::VerifyReport report, archive::verify(store, log_progress, add_block));
+    TRY_VOID(finish_policy_check(tool, check));
+    return report;
+}
+
 ToolResult<void> reject_snapshot(uint64_t /*number*/, const ToolError& damage) {
     return tool_failure(damage.code, damage.text +
                                          "; the blocks are intact. Run 'otento archive "
@@ -230,6 +269,9 @@ int run_archive(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
     if (tool.from.empty() || tool.archive_location.empty()) {
         return misused("--from and --to are required", line.command);
+    }
+    if (const auto mistake = check_publisher_flags(tool)) {
+        return misused(*mistake, line.command);
     }
     listen_to_stop_signals();
     std::string genesis;
@@ -267,7 +309,14 @@ int run_archive(const config::CommandLine& line) {
     if (!snapshots) {
         return report_failure(snapshots.error(), tool.json);
     }
-    const int code = run_archiver(archiver, reporter, snapshots->get());
+    const auto publisher = start_publisher(tool);
+    if (!publisher) {
+        return report_failure(publisher.error(), tool.json);
+    }
+    int code = run_archiver(archiver, reporter, snapshots->get());
+    if (*publisher) {
+        code = finish_publisher(**publisher, archiver.status(), code);
+    }
     logger::flush();
     return code;
 }
@@ -279,15 +328,11 @@ int run_archive_verify(const config::CommandLine& line) {
     if (!store) {
         return report_failure(store.error(), tool.json);
     }
-    const SystemClock clock;
-    uint64_t reported_ns = clock.monotonic_ns();
-    const auto report = archive::verify(**store, [&](const archive::VerifyProgress& at) {
-        if (clock.monotonic_ns() - reported_ns >= 2 * NS_PER_SECOND) {
-            reported_ns = clock.monotonic_ns();
-            logger::info("archive", "verified {} of {} blocks ({} MB)", at.next, at.end,
-                         at.bytes >> 20);
-        }
-    });
+    auto check = begin_policy_check(tool, store->get(), "the archive " + tool.archive_location);
+    if (!check) {
+        return report_failure(check.error(), tool.json);
+    }
+    const auto report = verify_blocks(tool, **store, *check);
     logger::flush();
     if (!report) {
         return report_failure(report.error(), tool.json);
@@ -310,6 +355,7 @@ int run_archive_verify(const config::CommandLine& line) {
             out.number(number);
         }
         out.end_array();
+        write_policy_check(out, *check);
         out.end_object();
         print_json(out.view());
     } else if (report->files == 0) {
@@ -323,6 +369,7 @@ int run_archive_verify(const config::CommandLine& line) {
         fmt::print("Snapshots that match the state root of their block: {}\n",
                    fmt::join(*snapshots, ", "));
     }
+    fmt::print(tool.json ? stderr : stdout, "{}", describe_policy_check(*check, report->head));
     fmt::print(tool.json ? stderr : stdout,
                "Not checked: seals ('otento audit' checks them) and execution ('otento restore "
                "--execute-all' executes every block)\n");

@@ -1,5 +1,7 @@
 // otento audit: checks that blocks form one chain, and reports who minted each block.
 #include <apps/shared/commands.hpp>
+#include <apps/tools/failure.hpp>
+#include <apps/tools/policy_flags.hpp>
 
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
@@ -72,7 +74,7 @@ void print_block(const migrate::BlockAudit& audit) {
     print_json(out.view());
 }
 
-void print_json_summary(const AuditReport& report) {
+void print_json_summary(const AuditReport& report, const std::optional<PolicyCheck>& check) {
     const migrate::MinterTotals totals = report.totals();
     jsonrpc::Writer out;
     const auto write_counts = [&out](const auto& counts) {
@@ -104,8 +106,9 @@ void print_json_summary(const AuditReport& report) {
         write_counts(minter);
         out.end_object();
     }
-    out.end_array().end_object();
-    print_json(out.view());
+    out.end_array();
+    write_policy_check(out, check);
+    print_json(out.end_object().view());
 }
 
 void print_table(const AuditReport& report) {
@@ -129,10 +132,35 @@ void print_table(const AuditReport& report) {
                totals.unverifiable, totals.forged, totals.unlisted);
 }
 
+/// Adds `header` to the history if it is the next block. The audit itself reports gaps and repeated
+/// blocks that differ.
+void add_audited_block(attest::HistoryCheck& history, const types::Header& header) {
+    if (history.size() == 0 && header.number == 1) {
+        history.add(header.parent_hash);  // An export may omit the genesis block.
+    }
+    if (header.number == history.size()) {
+        history.add(types::header_hash(header));
+    }
+}
+
 int audit_all(const migrate::BlockWalk& walk, const types::ChainConfig& config,
-              const migrate::MemberList& members, bool json) {
-    const AuditReport report =
-        migrate::audit_blocks(walk, config, members, [json](const migrate::BlockAudit& verdict) {
+              const migrate::MemberList& members, const config::ToolOptions& tool) {
+    const bool json = tool.json;
+    auto begun = begin_policy_check(tool, nullptr, "the audited input");
+    if (!begun) {
+        return report_failure(begun.error(), json);
+    }
+    std::optional<PolicyCheck>& check = *begun;
+    const auto checked_walk = [&](const migrate::BlockCallback& visit) {
+        return walk([&](const types::Block& block) {
+            if (check) {
+                add_audited_block(check->history, block.header);
+            }
+            visit(block);
+        });
+    };
+    const AuditReport report = migrate::audit_blocks(
+        checked_walk, config, members, [json](const migrate::BlockAudit& verdict) {
             if (json) {
                 print_block(verdict);
             } else if (verdict.verdict != migrate::Verdict::verified) {
@@ -140,7 +168,19 @@ int audit_all(const migrate::BlockWalk& walk, const types::ChainConfig& config,
                            to_string(verdict.verdict), verdict.why);
             }
         });
-    (json ? print_json_summary : print_table)(report);
+    const bool is_chain = !report.read_error && report.chain_errors.empty();
+    const auto attested = is_chain ? finish_policy_check(tool, check) : ToolResult<void>();
+    const bool refuted = check && (!is_chain || !attested);
+    if (refuted) {
+        check.reset();
+    }
+    json ? print_json_summary(report, check) : print_table(report);
+    if (!refuted) {
+        fmt::print(json ? stderr : stdout, "{}", describe_policy_check(check, report.last));
+    }
+    if (!attested) {
+        return report_failure(attested.error(), json);
+    }
     const auto failure = report.failure();
     return failure ? fail(*failure) : 0;
 }
@@ -149,7 +189,6 @@ int audit_all(const migrate::BlockWalk& walk, const types::ChainConfig& config,
 
 int run_audit(const config::CommandLine& line) {
     const config::NodeOptions& options = line.options;
-    const bool json = line.tool.json;
     if (line.positional.empty() && options.datadir.empty()) {
         return misused(
             "audit needs files of blocks or a data directory: pass exported chain files as "
@@ -168,7 +207,7 @@ int run_audit(const config::CommandLine& line) {
         const auto view = (*chain)->view();
         return audit_all(
             [&](const migrate::BlockCallback& visit) { return migrate::walk_chain(*view, visit); },
-            view->config(), *members, json);
+            view->config(), *members, line.tool);
     }
     // Without a genesis a file holds classic blocks throughout.
     types::ChainConfig config;
@@ -184,7 +223,7 @@ int run_audit(const config::CommandLine& line) {
         [&](const migrate::BlockCallback& visit) {
             return migrate::walk_files(line.positional, visit);
         },
-        config, *members, json);
+        config, *members, line.tool);
 }
 
 }  // namespace otento::apps

@@ -2,6 +2,7 @@
 #include <apps/shared/stop_signal.hpp>
 #include <apps/tools/failure.hpp>
 #include <apps/tools/follow_options.hpp>
+#include <apps/tools/follow_policy.hpp>
 
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
@@ -76,8 +77,9 @@ void obey_request(const FollowOptions& options, follow::Follower& follower) {
     follower.set_until(std::max(end, follower.status().number));
 }
 
+/// @param policy  Null without --policy.
 int follow_source(const FollowOptions& options, datadir::OpenedChain& opened,
-                  follow::Source& source) {
+                  follow::Source& source, FollowPolicy* policy) {
     follow::Follower follower(*opened.chain, source,
                               {.until = options.height.value_or(UINT64_MAX),
                                .rules_found = rules_keeper(opened),
@@ -89,6 +91,10 @@ int follow_source(const FollowOptions& options, datadir::OpenedChain& opened,
             break;  // Nor is the source away because we are.
         }
         teller.tell(status);
+        if (const auto checked = policy != nullptr ? policy->update(status) : ToolResult<void>();
+            !checked && !stop_wanted()) {
+            return report_failure(checked.error(), options.json);
+        }
         switch (status.state) {
             case follow::FollowState::copying:
                 break;
@@ -143,8 +149,15 @@ int run_follow(const config::CommandLine& line) {
         "follow",
         "copying blocks from the node {} into the data directory {}, whose head is block {}",
         options->from, options->datadir, chain.head_number());
+    const auto policy = FollowPolicy::open(line.tool, chain);
+    if (!policy) {
+        return report_failure(policy.error(), options->json);
+    }
     follow::Source source(*std::move(transport));
-    const int code = follow_source(*options, *opened, source);
+    const int code = follow_source(*options, *opened, source, policy->get());
+    if (*policy && code == 0) {
+        (*policy)->log_coverage(chain.head_number());
+    }
     if (const auto flushed = chain.flush(); !flushed) {
         logger::warn("follow",
                      "could not flush the chain to disk, so the next start will take longer: {}",

@@ -3,6 +3,7 @@
 #include <apps/tools/archive_location.hpp>
 #include <apps/tools/failure.hpp>
 #include <apps/tools/import_output.hpp>
+#include <apps/tools/restore_policy.hpp>
 
 #include <common/base/clock.hpp>
 #include <common/base/hex.hpp>
@@ -11,6 +12,7 @@
 #include <server/datadir/datadir.hpp>
 #include <server/runtime/thread_pool.hpp>
 #include <tools/archive/error_codes.hpp>
+#include <tools/attest/error_codes.hpp>
 #include <tools/restore/error_codes.hpp>
 #include <tools/restore/restore.hpp>
 #include <tools/restore/restore_datadir.hpp>
@@ -48,14 +50,23 @@ void log_next_steps(const chain::Chain& chain, const std::string& directory, uin
         "their previous flags; etcd supplies the blocks that the archive lacks");
 }
 
+/// What a restore has established before it executes blocks.
+struct RestorePlan {
+    restore::RestoreTarget target;
+    uint64_t generation = 0;
+    std::optional<PolicyCheck> check = {};
+    std::optional<Hash> head_hash = {};  ///< With --policy, the hash that the last block must have.
+};
+
 /// Executes the archive's blocks and reports the result. Returns the exit code.
 int execute_archive(const config::CommandLine& line, archive::ObjectStore& store,
-                    archive::Catalog catalog, datadir::OpenedChain& opened, uint64_t generation) {
+                    archive::Catalog catalog, datadir::OpenedChain& opened,
+                    const RestorePlan& plan) {
     const config::ToolOptions& tool = line.tool;
     const std::string& directory = line.options.datadir;
     chain::Chain& chain = *opened.chain;
-    restore::RestoreOptions options{.to_block = tool.to_block.value_or(UINT64_MAX),
-                                    .to_time_ns = tool.to_time_ns.value_or(UINT64_MAX),
+    restore::RestoreOptions options{.to_block = plan.target.block.value_or(UINT64_MAX),
+                                    .to_time_ns = plan.target.time_ns.value_or(UINT64_MAX),
                                     .scratch = opened.datadir.geth() + "/restore.rlp"};
     options.import.progress = [](const auto& at) {
         logger::info("restore", "{}", migrate::describe_progress(at));
@@ -69,10 +80,19 @@ int execute_archive(const config::CommandLine& line, archive::ObjectStore& store
     SystemClock clock;
     const auto result =
         restore::restore_blocks(store, std::move(catalog), chain, pool, clock, options);
-    const int code = finish_import(
-        chain, result, restore::restore_error(result, directory, chain.head_number()), tool.json);
+    auto error = restore::restore_error(result, directory, chain.head_number());
+    if (!error && plan.head_hash.value_or(chain.head()->hash) != chain.head()->hash) {
+        error =
+            ToolError{.code = attest::ATTEST_HISTORY_REWRITTEN,
+                      .text = fmt::format("{} does not have the verified blocks, because it had "
+                                          "others before or the archive has changed; delete it "
+                                          "and restore again",
+                                          directory)};
+    }
+    const int code = finish_import(chain, result, error, tool.json);
     if (code == 0) {
-        log_next_steps(chain, directory, generation);
+        log_restored_attestation(store, plan.check, chain.head_number());
+        log_next_steps(chain, directory, plan.generation);
         logger::flush();
     }
     return code;
@@ -113,6 +133,8 @@ ToolResult<int> check_and_restore(const config::CommandLine& line) {
     const config::ToolOptions& tool = line.tool;
     const std::string& directory = line.options.datadir;
     TRY(const auto store, open_archive(tool, stop_wanted));
+    RestorePlan plan{.target = {.block = tool.to_block, .time_ns = tool.to_time_ns}};
+    TRY(plan.check, begin_policy_check(tool, store.get(), "the archive " + tool.archive_location));
     TRY(auto catalog, archive::read_catalog(*store));
     if (!catalog) {
         return tool_failure(
@@ -128,19 +150,25 @@ ToolResult<int> check_and_restore(const config::CommandLine& line) {
         return EXIT_HEAD_MISMATCH;
     }
     restore::warn_without_manifest(*store, *catalog);
-    const restore::RestoreTarget target{.block = tool.to_block, .time_ns = tool.to_time_ns};
+    restore::RestoreTarget& target = plan.target;
     TRY_VOID(restore::check_restore_target(*store, *catalog, target));
-    TRY(const uint64_t generation, restore::restored_generation(*store, *catalog));
+    if (plan.check) {
+        TRY(const VerifiedTarget last,
+            verify_before_restore(tool, *store, *catalog, target, *plan.check));
+        target = {.block = last.number};
+        plan.head_hash = last.hash;
+    }
+    TRY(plan.generation, restore::restored_generation(*store, *catalog));
     TRY(auto opened, restore::open_restored_chain(line.options, *store, *catalog));
     TRY_VOID(restore::check_not_past_target(*opened.chain, target, directory));
     // The generation is written before the blocks, so that an interrupted restore has one, too.
-    TRY_VOID(restore::write_generation({.root = directory}, generation));
+    TRY_VOID(restore::write_generation({.root = directory}, plan.generation));
     logger::info("restore",
                  "restoring from the archive {}, which ends at block {}, into the data directory "
                  "{}, whose head is block {}",
                  tool.archive_location, archived, directory, opened.chain->head_number());
     TRY_VOID(use_snapshot(line, *store, *catalog, target, opened));
-    return execute_archive(line, *store, *std::move(catalog), opened, generation);
+    return execute_archive(line, *store, *std::move(catalog), opened, plan);
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 # The modules behind the subcommands that run outside a node. Modules in other groups must not depend on them.
 add_subdirectory(tool_error)
 add_subdirectory(archive)
+add_subdirectory(proof)
+add_subdirectory(attest)
 add_subdirectory(benchmarks)
 add_subdirectory(conformance)
 add_subdirectory(console)

@@ -1,7 +1,7 @@
 otento_module(config
   DEPS cli jsonrpc text
   LIBS tomlplusplus::tomlplusplus
-  SOURCES command_line.cpp enode.cpp foreign_flags.cpp genesis.cpp genesis_alloc.cpp
+  SOURCES attest_flags.cpp command_line.cpp enode.cpp foreign_flags.cpp genesis.cpp genesis_alloc.cpp
     genesis_check.cpp genesis_config.cpp genesis_forks.cpp genesis_outline.cpp genesis_print.cpp genesis_split.cpp
     genesis_unapplied.cpp genesis_values.cpp json_input.cpp json_position.cpp node_flags.cpp node_key.cpp permission_rules.cpp raft_times.cpp spelling.cpp
     static_nodes.cpp subcommands.cpp toml.cpp tool_flags.cpp web_names.cpp

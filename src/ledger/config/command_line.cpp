@@ -55,6 +55,7 @@ std::vector<cli::Flag> flags_into(CommandLine& line) {
     std::vector<cli::Flag> out;
     add_node_flags(out, line);
     add_tool_flags(out, line.tool);
+    add_attest_flags(out, line.tool);
     add_foreign_flags(out);
     return out;
 }

@@ -17,6 +17,7 @@ namespace otento::config {
 /// Parts of the table, in the order of help.
 void add_node_flags(std::vector<cli::Flag>& out, CommandLine& line);
 void add_tool_flags(std::vector<cli::Flag>& out, ToolOptions& tool);
+void add_attest_flags(std::vector<cli::Flag>& out, ToolOptions& tool);
 /// Those of GoQuorum and geth that mean nothing here, or must not be ignored.
 void add_foreign_flags(std::vector<cli::Flag>& out);
 

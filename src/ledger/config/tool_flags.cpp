@@ -116,7 +116,7 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
         "it has stopped");
     add(followers, {"wait-timeout", "patience"}, {milliseconds, tool.wait_timeout_ms},
         "How long 'otento cutover' waits for the GoQuorum node to deliver missing blocks, and for "
-        "a running 'otento follow' to exit");
+        "a running 'otento follow' to exit; also how long --policy waits for attested blocks");
     add(followers, {"discard-later-blocks", "leave-behind"}, {toggle, tool.leave_behind},
         "Let 'otento cutover' succeed even if the GoQuorum node has blocks after the last block to "
         "migrate. Those blocks are not copied");

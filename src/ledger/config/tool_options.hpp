@@ -1,6 +1,8 @@
 // Options that only the subcommands of `otento` accept.
 #pragma once
 
+#include <ledger/config/attest_options.hpp>
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -110,6 +112,7 @@ struct ToolOptions {
     /// `statetest` skips files whose names contain one of these strings.
     std::vector<std::string> except;
     BenchOptions bench;
+    AttestOptions attest;
 };
 
 }  // namespace otento::config

@@ -11,7 +11,8 @@
 namespace otento::archive {
 
 ToolResult<VerifyReport> verify(ObjectStore& store,
-                                const std::function<void(const VerifyProgress&)>& progress) {
+                                const std::function<void(const VerifyProgress&)>& progress,
+                                const std::function<void(const CheckedBlock&)>& each) {
     TRY(auto found, read_catalog(store));
     if (!found) {
         return Err(ToolError{
@@ -26,12 +27,15 @@ ToolResult<VerifyReport> verify(ObjectStore& store,
     VerifyReport out{.identity = catalog.identity, .head = 0, .hash = {}, .bytes = 0, .files = 0};
     SegmentReader reader(store, catalog, 0);
     Hash genesis;
-    const BlockVisitor remember_genesis = [&genesis](const CheckedBlock& block, BytesView) {
+    const BlockVisitor visit = [&](const CheckedBlock& block, BytesView) {
+        if (each) {
+            each(block);
+        }
         genesis = block.header.number == 0 ? block.hash : genesis;
         return true;
     };
     for (;;) {
-        TRY(const auto run, reader.read(remember_genesis));
+        TRY(const auto run, reader.read(visit));
         if (!run) {
             return out;
         }

@@ -1,6 +1,7 @@
 // Verifies an archive: every file's checksum, every block's roots and every parent hash.
 #pragma once
 
+#include <tools/archive/block_check.hpp>
 #include <tools/archive/catalog.hpp>
 
 #include <functional>
@@ -27,7 +28,9 @@ struct VerifyReport {
 /// Reads and checks the complete archive. The error names the first problem and its file. A
 /// temporary error means that the store could not be read, not that the archive is damaged.
 /// @param progress  Called after each file. May be unset.
+/// @param each      Called for every block, in order. May be unset.
 [[nodiscard]] ToolResult<VerifyReport> verify(
-    ObjectStore& store, const std::function<void(const VerifyProgress&)>& progress = {});
+    ObjectStore& store, const std::function<void(const VerifyProgress&)>& progress = {},
+    const std::function<void(const CheckedBlock&)>& each = {});
 
 }  // namespace otento::archive
