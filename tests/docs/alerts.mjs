@@ -34,7 +34,8 @@ describe('alert rules', () => {
         const cluster = await Cluster.start({ otento: options.otento, nodes: 3 });
         t.after(() => cluster.stop({ keep: false }));
         await cluster.waitForLeader();
-        const used = new Set(rules.match(/\botento_\w+/g));
+        // tests/e2e/attest.mjs checks the last group against a publisher.
+        const used = new Set(rules.split('- name: otento-publisher')[0].match(/\botento_\w+/g));
         assert.ok(used.size > 0);
         for (const node of cluster.nodes) {
             const exported = new Set((await (await fetch(`${node.rpc}/metrics`)).text()).match(/^otento_\w+/gm));

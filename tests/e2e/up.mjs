@@ -81,6 +81,20 @@ await suite('scripts/up', async () => {
         rmSync(dir, { recursive: true });
     });
 
+    step('--attest publishes checkpoints that a local witness cosigns, also after a restart', async () => {
+        const { attestation, balancer: url } = JSON.parse((await succeed('--attest', '--nodes', '1', '--any-ports', '--json')).stdout);
+        await pay(url, 0);
+        await succeed('--down');
+        await pay(JSON.parse((await succeed('--json')).stdout).balancer, 1);
+        await until('both payments are attested', async () => {
+            const verified = await run(options.otento, ['archive', 'verify', attestation.archive, '--policy', attestation.policy, '--json']);
+            const { checkpoint } = JSON.parse(verified.stdout);
+            return checkpoint.witnessed && checkpoint.size > 2;
+        });
+        await succeed('--down');
+        rmSync(dir, { recursive: true });
+    });
+
     step('a running cluster of a release without fleets is adopted', async () => {
         const former = new Cluster(options.otento, dir);
         const [before] = await former.up('--any-ports', '--nodes', '3');

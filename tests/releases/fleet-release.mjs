@@ -46,10 +46,10 @@ export class FleetRelease {
         return stdout;
     }
 
-    async start() {
+    async start(...flags) {
         const folder = join(this.dir, 'fleet');
         await moveToFreePorts(folder, this.binaries);
-        this.fleet = JSON.parse(await this.succeed('otento-fleet', 'up', '--dir', folder, '--json', '--wallet'));
+        this.fleet = JSON.parse(await this.succeed('otento-fleet', 'up', '--dir', folder, '--json', '--wallet', ...flags));
     }
 
     /** Logs in to the wallet as the user with this ID. */

@@ -9,12 +9,12 @@ export class AttestedLog {
      * Creates a log key and a policy in `dir`, and enrols the log with the witnesses.
      * `urls` are the nodes. With `pinMembers`, the policy also requires the cosignatures of a majority of them.
      */
-    static async create({ otento, dir, urls, witnesses = [], pinMembers = true, generation = 1 }) {
+    static async create({ otento, dir, urls, witnesses = [], pinMembers = true, generation = 0 }) {
         mkdirSync(dir, { recursive: true });
         const log = Object.assign(new AttestedLog(),
             { otento, dir, urls, key: join(dir, 'log.key'), policy: join(dir, 'policy'), archive: join(dir, 'archive') });
-        log.vkey = (await log.#succeed('attest', 'key', '--from', urls.join(), '--domain', 'ledger.example',
-            '--generation', `${generation}`, '--log-key', log.key)).trim();
+        log.vkey = (await log.#succeed('attest', 'key', '--from', urls.join(), '--generation', `${generation}`,
+            '--log-key', log.key)).trim();
         for (const witness of witnesses) await witness.enrol(log.vkey);
         writeFileSync(log.policy, await log.#succeed('attest', 'policy', '--log-key', log.key,
             ...(pinMembers ? ['--from', urls.join()] : []), ...witnesses.flatMap((witness) => ['--witness', witness.flag])));
