@@ -14,7 +14,6 @@ import { ROOT, freePorts, run, until } from './lib.mjs';
 import { Scenario } from './scenario.mjs';
 
 const SECRET = 'arn:aws:secretsmanager:us-east-1:000000000000:secret:log-key-AbCdEf';
-const EMPTY_ZIP = Buffer.from(`504b0506${'00'.repeat(18)}`, 'hex');
 
 /** Returns a field of the emulator's task definitions, which mix the spellings of ECS and CloudFormation. */
 const field = (object, name) => object[name] ?? object[name[0].toUpperCase() + name.slice(1)];
@@ -29,9 +28,12 @@ it('publishes checkpoints into a locked bucket from a task of its own', async (t
     await node.waitUntilReady();
     const log = await AttestedLog.create({ otento: OTENTO, dir: join(scenario.dir, 'log'), urls: [node.url], witnesses: [witness], pinMembers: false });
 
+    const zip = join(scenario.dir, 'otento-fleet.zip');
+    const packed = await run(join(ROOT, 'deploy/aws/pack-function'), [join(dirname(OTENTO), 'otento-fleet'), zip], { timeout: 120_000 });
+    assert.equal(packed.code, 0, packed.stderr);
     await cloud.ready();
     await cloud.aws('s3', 'mb', 's3://files');
-    await cloud.aws('s3', 'cp', scenario.write('empty.zip', EMPTY_ZIP), 's3://files/otento-fleet.zip');
+    await cloud.aws('s3', 'cp', zip, 's3://files/otento-fleet.zip');
     const { Vpc } = await cloud.aws('ec2', 'create-vpc', '--cidr-block', '10.0.0.0/16');
     const { Subnet } = await cloud.aws('ec2', 'create-subnet', '--vpc-id', Vpc.VpcId, '--cidr-block', '10.0.1.0/24');
     const names = await cloud.deploy('ledger', join(ROOT, 'deploy/aws/template.yaml'), {

@@ -8,7 +8,7 @@ import { OTENTO, OTENTO_GENESIS, assertRejected, assertSuccess, nodeKey } from '
 import { forgeCheckpoint } from './attest/forger.mjs';
 import { AttestedLog } from './attest/log.mjs';
 import { Witness, verifyWithTorchwood } from './attest/witness.mjs';
-import { ROOT, freePorts, until } from './lib.mjs';
+import { JsonProcess, ROOT, freePorts, until } from './lib.mjs';
 import { Scenario, raftId } from './scenario.mjs';
 import { independentStep, step, suite, teardown } from './suite.mjs';
 
@@ -185,12 +185,15 @@ await suite('tamper-evident history', async () => {
     };
 
     step('a member with another root raises an alarm', async () => {
-        const publisher = log.startPublisher('--from', [...log.urls, rollback.node.url].join(), '--attest.metrics', `127.0.0.1:${port}`);
+        // The archiver may also notice that node and stop. The long interval then keeps the metrics available.
+        const publisher = log.startPublisher('--from', [...log.urls, rollback.node.url].join(), '--attest.interval', '10s',
+            '--attest.metrics', `127.0.0.1:${port}`);
         await awaitMetric(`member_conflict{member="${rollback.node.url}"} 1`);
         await awaitMetric('witness_up{witness="witness1"} 1');
         const rules = readFileSync(join(ROOT, 'deploy/prometheus/alerts.yml'), 'utf8');
         for (const name of rules.match(/otento_publisher_\w+/g)) assert.match(await metrics(), new RegExp(`^${name}[ {]`, 'm'));
-        await stop(publisher);
+        publisher.child.kill();
+        await publisher.ended;
     });
 
     step('an archiver whose source has left the archived chain raises an alarm before it exits', async () => {
@@ -231,6 +234,18 @@ await suite('tamper-evident history', async () => {
             assert.ok(!one.lines.some((line) => line.attestation?.state === 'conflict'), one.stderr);
         }
         assertSuccess(await verifyArchive(log.archive, '--since', 'kept'));
+    });
+
+    step('a running follower confirms each checkpoint, and a restore from a snapshot is verified', async () => {
+        const follower = new JsonProcess(OTENTO, ['follow', '--json', '--from', nodes[1].url, '--datadir', path('copy'), '--policy', log.policy]);
+        await follower.until('the first checkpoint is confirmed', (line) => line.checkpoint?.size === 11);
+        await pay(nodes[0], 10);
+        await log.publish();
+        await follower.until('the next checkpoint is confirmed', (line) => line.checkpoint?.size === 12);
+        await stop(follower);
+        assertSuccess(await scenario.otento('archive', '--once', '--from', nodes[0].url, '--to', log.archive, '--snapshot-bytes', '1'));
+        assert.match(assertSuccess(await scenario.otento('restore', '--from', log.archive, '--datadir', 'from-snapshot', '--policy', log.policy)).output,
+            /verified snapshot.*Blocks 0 to 11 are attested/s);
     });
 
     step('an archiver without the log key gives a restarted node the checkpoint', async () => {
