@@ -60,7 +60,7 @@ constexpr cli::Command COMMANDS[] = {
      "Print a policy file that names the log, its members and its outside witnesses", false},
     {"proof", "--from URL --tx HASH | --account ADDRESS", "",
      "Print a proof file that links a receipt or a balance to an attested checkpoint", false},
-    {"verify", "--policy FILE", "FILE",
+    {"verify", "--policy POLICY", "FILE",
      "Check a proof file against a policy, without any network access", false},
     {"devnet", "--dir DIR --node HOST:P2PPORT:RAFTPORT…", "",
      "Create the keys, genesis file and member list for a development cluster", false},
