@@ -5,7 +5,7 @@ import { independentStep, suite } from '../e2e/suite.mjs';
 
 const SOURCES = new URL('../../web/explorer/', import.meta.url);
 const esbuild = createRequire(new URL('../package.json', SOURCES))('esbuild');
-const NAMES = ['../../shared/time', 'text/numbers', 'text/plain', 'node/seal', 'abi/arguments', 'abi/read'];
+const NAMES = ['../../shared/time', '../../shared/numbers', '../../shared/plain', 'node/seal', 'abi/arguments', 'abi/read'];
 
 const { outputFiles: [{ text }] } = await esbuild.build({
     stdin: {

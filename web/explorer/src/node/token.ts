@@ -1,6 +1,6 @@
 // Fetches and caches the name, symbol, decimals and supply of ERC-20 tokens.
 import { ERC20 } from '../abi/known';
-import { printable, cut } from '../text/plain';
+import { printable, cut } from '../../../shared/plain';
 import { requestEach, type Call } from './rpc';
 import type { Hex } from './types';
 

@@ -5,8 +5,8 @@
     import { readAbi, type Found } from '../abi/read';
     import { messageOf } from '../node/rpc';
     import { tokenAt } from '../node/token';
-    import { plural } from '../text/numbers';
-    import { printable, shorten } from '../text/plain';
+    import { plural } from '../../../shared/numbers';
+    import { printable, shorten } from '../../../shared/plain';
 
     const props: { addition: Addition } = $props();
     const addition = untrack(() => props.addition); // Keep this value even after the page moves on to the next dialog.

@@ -3,7 +3,7 @@
     import { live } from '../node/live.svelte';
     import { messageOf } from '../node/rpc';
     import { AddressScan } from '../node/scan';
-    import { plural, formatInteger } from '../text/numbers';
+    import { plural, formatInteger } from '../../../shared/numbers';
     import { timeOf } from '../../../shared/time';
     import LogRow from './LogRow.svelte';
     import Notice from './Notice.svelte';

@@ -3,7 +3,7 @@
     import { movedBy, type Decoded } from '../abi/decode';
     import { tokenAt, type Token } from '../node/token';
     import type { Log } from '../node/types';
-    import { amount } from '../text/numbers';
+    import { amount } from '../../../shared/numbers';
 
     let { log, event }: { log: Log; event: Decoded | null } = $props();
     const moved = $derived(movedBy(log, event));

@@ -6,7 +6,7 @@
     import { sendByWallet, wallet } from '../abi/wallet';
     import { request } from '../node/rpc';
     import type { Hex } from '../node/types';
-    import { cut, printable } from '../text/plain';
+    import { cut, printable } from '../../../shared/plain';
     import Id from './Id.svelte';
     import LongText from './LongText.svelte';
     import Values from './Values.svelte';

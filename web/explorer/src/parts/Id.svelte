@@ -2,7 +2,7 @@
     // Shows a hash or an address as a link, in full or shortened. An address with a saved ABI shows that ABI's name.
     import { nameOf } from '../abi/saved.svelte';
     import { linkTo } from '../route.svelte';
-    import { cut, printable, shorten } from '../text/plain';
+    import { cut, printable, shorten } from '../../../shared/plain';
     import Copy from './Copy.svelte';
 
     interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
     import { startAdding } from '../adding.svelte';
     import type { Decoded } from '../abi/decode';
-    import { plural } from '../text/numbers';
+    import { plural } from '../../../shared/numbers';
     import Copy from './Copy.svelte';
     import LongText from './LongText.svelte';
     import Values from './Values.svelte';

@@ -3,8 +3,8 @@
     import { decodeLog, movedBy } from '../abi/decode';
     import type { Log } from '../node/types';
     import { linkTo } from '../route.svelte';
-    import { formatInteger } from '../text/numbers';
-    import { cut, printable, shorten } from '../text/plain';
+    import { formatInteger } from '../../../shared/numbers';
+    import { cut, printable, shorten } from '../../../shared/plain';
     import Amount from './Amount.svelte';
     import Id from './Id.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
     // Shows untrusted text, truncated at first, with a button to show more.
-    import { plural } from '../text/numbers';
-    import { printable } from '../text/plain';
+    import { plural } from '../../../shared/numbers';
+    import { printable } from '../../../shared/plain';
 
     let { text, mono = false }: { text: string; mono?: boolean } = $props();
     let limit = $state(600);

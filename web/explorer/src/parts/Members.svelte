@@ -1,7 +1,7 @@
 <script lang="ts">
     import { members } from '../node/members.svelte';
-    import { formatInteger } from '../text/numbers';
-    import { cut, printable, shorten } from '../text/plain';
+    import { formatInteger } from '../../../shared/numbers';
+    import { cut, printable, shorten } from '../../../shared/plain';
 
     const count = $derived(members.list.length);
     const connected = $derived(members.list.filter((member) => member.nodeActive).length);

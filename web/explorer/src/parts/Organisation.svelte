@@ -1,6 +1,6 @@
 <script lang="ts">
     import type { Permissions } from '../node/types';
-    import { cut, printable } from '../text/plain';
+    import { cut, printable } from '../../../shared/plain';
     import Id from './Id.svelte';
 
     interface Props {

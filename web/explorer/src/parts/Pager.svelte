@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { formatInteger } from '../text/numbers';
+    import { formatInteger } from '../../../shared/numbers';
 
     let {
         page = $bindable(),

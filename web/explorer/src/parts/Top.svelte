@@ -4,7 +4,7 @@
     import { messageOf } from '../node/rpc';
     import { here } from '../route.svelte';
     import { ACCEPTED, find } from '../search';
-    import { formatInteger } from '../text/numbers';
+    import { formatInteger } from '../../../shared/numbers';
 
     let typed = $state('');
     let problem = $state('');

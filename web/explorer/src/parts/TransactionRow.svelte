@@ -1,8 +1,8 @@
 <script lang="ts">
     import { methodOf } from '../abi/saved.svelte';
     import type { Transaction } from '../node/types';
-    import { ether } from '../text/numbers';
-    import { cut } from '../text/plain';
+    import { ether } from '../../../shared/numbers';
+    import { cut } from '../../../shared/plain';
     import Ago from '../../../shared/Ago.svelte';
     import Id from './Id.svelte';
 

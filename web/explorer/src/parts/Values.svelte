@@ -1,8 +1,8 @@
 <script lang="ts">
     // Shows decoded values by name, with arrays and structs nested. Long lists are truncated and show their length.
     import type { Value } from '../abi/decode';
-    import { plural } from '../text/numbers';
-    import { cut, printable } from '../text/plain';
+    import { plural } from '../../../shared/numbers';
+    import { cut, printable } from '../../../shared/plain';
     import Id from './Id.svelte';
     import LongText from './LongText.svelte';
     import Values from './Values.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
     import { startAdding } from '../adding.svelte';
     import { removeAbi, savedAbis } from '../abi/saved.svelte';
-    import { plural } from '../text/numbers';
-    import { cut, printable } from '../text/plain';
+    import { plural } from '../../../shared/numbers';
+    import { cut, printable } from '../../../shared/plain';
 </script>
 
 <svelte:head><title>ABIs · Otento</title></svelte:head>

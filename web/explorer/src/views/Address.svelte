@@ -10,8 +10,8 @@
     import Functions from '../parts/Functions.svelte';
     import Id from '../parts/Id.svelte';
     import Notice from '../parts/Notice.svelte';
-    import { amount, ether, plural, formatInteger } from '../text/numbers';
-    import { cut, printable, shorten } from '../text/plain';
+    import { amount, ether, plural, formatInteger } from '../../../shared/numbers';
+    import { cut, printable, shorten } from '../../../shared/plain';
 
     let { address }: { address: string } = $props();
 

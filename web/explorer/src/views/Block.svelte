@@ -9,8 +9,8 @@
     import Notice from '../parts/Notice.svelte';
     import Pager from '../parts/Pager.svelte';
     import TransactionRow from '../parts/TransactionRow.svelte';
-    import { plural, formatInteger } from '../text/numbers';
-    import { shorten } from '../text/plain';
+    import { plural, formatInteger } from '../../../shared/numbers';
+    import { shorten } from '../../../shared/plain';
     import { timeOf } from '../../../shared/time';
 
     const SIZE = 25;

@@ -5,7 +5,7 @@
     import Ago from '../../../shared/Ago.svelte';
     import Members from '../parts/Members.svelte';
     import TransactionRow from '../parts/TransactionRow.svelte';
-    import { plural, formatInteger } from '../text/numbers';
+    import { plural, formatInteger } from '../../../shared/numbers';
     import { timeOf } from '../../../shared/time';
 
     let pointed = $state(false);

@@ -4,7 +4,7 @@
     import Copy from '../parts/Copy.svelte';
     import Notice from '../parts/Notice.svelte';
     import Organisation from '../parts/Organisation.svelte';
-    import { cut, printable } from '../text/plain';
+    import { cut, printable } from '../../../shared/plain';
 
     const all = $derived(permissions.value);
     const name = (text: string) => cut(printable(text), 80);

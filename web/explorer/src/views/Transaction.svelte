@@ -13,8 +13,8 @@
     import Notice from '../parts/Notice.svelte';
     import Pager from '../parts/Pager.svelte';
     import Values from '../parts/Values.svelte';
-    import { amount, ether, plural, formatInteger } from '../text/numbers';
-    import { shorten } from '../text/plain';
+    import { amount, ether, plural, formatInteger } from '../../../shared/numbers';
+    import { shorten } from '../../../shared/plain';
     import { timeOf } from '../../../shared/time';
 
     const SIZE = 25;
