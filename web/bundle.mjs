@@ -16,6 +16,10 @@ const TYPES = {
     txt: 'text/plain; charset=utf-8',
 };
 
+/// Matches the folder of the innermost package in a path.
+const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
+const LICENCE_FILES = ['LICENSE', 'LICENSE.md', 'LICENSE.txt', 'license.md'];
+
 const hashOf = (bytes) => createHash('sha256').update(bytes).digest('hex').slice(0, 16);
 
 function compress(bytes) {
@@ -26,20 +30,20 @@ function compress(bytes) {
 
 /// Returns the licence texts of the bundled packages, which must be distributed with them.
 function licences(inputs) {
-    const folders = new Set(inputs.map((path) => /^node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0]).filter(Boolean));
+    const folders = new Set(inputs.map((path) => PACKAGE_FOLDER.exec(path)?.[0]).filter(Boolean));
     return [...folders]
         .sort()
         .map((folder) => {
             const { name, version, license } = JSON.parse(readFileSync(join(HERE, folder, 'package.json'), 'utf8'));
-            const file = ['LICENSE', 'LICENSE.md', 'LICENSE.txt'].map((n) => join(HERE, folder, n)).find(existsSync);
-            return `${name} ${version} (${license})\n\n${file ? readFileSync(file, 'utf8').trim() : ''}\n`;
+            const file = LICENCE_FILES.map((n) => join(HERE, folder, n)).find(existsSync);
+            const source = `Source code: https://www.npmjs.com/package/${name}/v/${version}`;
+            return `${name} ${version} (${license})\n${source}\n\n${file ? readFileSync(file, 'utf8').trim() : ''}\n`;
         })
         .join(`\n${'-'.repeat(72)}\n\n`);
 }
 
-/// Builds the page in the folder `page` and returns its files as [{path, type, bytes, gzip}], with the HTML first.
-export async function bundle(page) {
-    const source = join(HERE, page, 'src');
+/// Compiles the scripts and styles in the folder `source`. With `splitting`, each dynamic import gets its own file.
+async function compile(source, splitting) {
     const built = await esbuild.build({
         absWorkingDir: HERE,
         entryPoints: { app: join(source, 'main.ts'), style: join(source, 'styles/all.css') },
@@ -47,7 +51,7 @@ export async function bundle(page) {
         entryNames: '[name]-[hash]',
         chunkNames: '[name]-[hash]',
         bundle: true,
-        splitting: true,
+        splitting,
         format: 'esm',
         target: 'es2022',
         minify: true,
@@ -60,6 +64,36 @@ export async function bundle(page) {
         logLevel: 'warning',
     });
     if (built.warnings.length > 0) throw new Error('the build produced warnings: fix those printed above');
+    return built;
+}
+
+/// Builds the page in the folder `page` as one HTML document. Its content security policy allows only its own script
+/// and style, so the page can neither load nor send anything.
+export async function standalone(page) {
+    const source = join(HERE, page, 'src');
+    const built = await compile(source, false);
+    const [script, style] = ['.js', '.css'].map((end) => built.outputFiles.find(({ path }) => path.endsWith(end)).text);
+    if (/<\/(script|style)|<!--[^]*<script/i.test(script + style)) {
+        throw new Error(`the code of ${page} contains markup that would end its element: escape that string`);
+    }
+    const allowed = (code) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`;
+    const parts = {
+        POLICY:
+            `default-src 'none'; script-src ${allowed(script)}; style-src ${allowed(style)}; img-src data:; ` +
+            "base-uri 'none'; form-action 'none'",
+        ICON: `data:image/svg+xml;base64,${readFileSync(join(HERE, 'shared/icon.svg'), 'base64')}`,
+        LICENCES: licences(Object.keys(built.metafile.inputs)).replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
+        '<!-- STYLE -->': `<style>${style}</style>`,
+        '<!-- SCRIPT -->': `<script type="module">${script}</script>`,
+    };
+    const template = readFileSync(join(source, 'index.html'), 'utf8');
+    return template.replace(new RegExp(Object.keys(parts).join('|'), 'g'), (name) => parts[name]);
+}
+
+/// Builds the page in the folder `page` and returns its files as [{path, type, bytes, gzip}], with the HTML first.
+export async function bundle(page) {
+    const source = join(HERE, page, 'src');
+    const built = await compile(source, true);
     const files = built.outputFiles.map((file) => ({
         path: `/${basename(file.path)}`,
         bytes: Buffer.from(file.contents),
@@ -67,6 +101,11 @@ export async function bundle(page) {
     const icon = readFileSync(join(HERE, 'shared/icon.svg'));
     files.push({ path: `/icon-${hashOf(icon).slice(0, 8)}.svg`, bytes: icon });
     files.push({ path: '/licences.txt', bytes: Buffer.from(licences(Object.keys(built.metafile.inputs))) });
+    if (page === 'explorer') {
+        // This type makes browsers save the verifier. It must not run as a page of the node that it checks.
+        const bytes = Buffer.from(await standalone('verifier'));
+        files.push({ path: '/verifier.html', type: 'application/octet-stream', bytes });
+    }
 
     const named = (start) => `.${files.find((file) => file.path.startsWith(start)).path}`;
     const html = readFileSync(join(source, 'index.html'), 'utf8')

@@ -1,0 +1,142 @@
+// The verifier's text in English. A name in braces is a placeholder.
+import type { Code } from '../check/rejection';
+
+const GET_PROOF = 'Download the proof again.';
+const GET_POLICY = 'Get the policy again from its publisher.';
+const ALTERED = 'The proof was altered or damaged. Do not rely on it.';
+
+const REASONS: Record<Code, string> = {
+    file_too_large: 'The file is larger than {limit} MiB, so it is not a proof or a policy. Choose another file.',
+    file_unreadable: 'The browser could not read the file. Choose it again, and check that it is not a folder.',
+    file_count: 'Drop one proof and one policy at most. The page did not read these files.',
+    file_encoding: 'The file is not text in UTF-8 or UTF-16. Use the original file, or save it as UTF-8.',
+    policy_is_proof: 'The policy field contains a proof. Put the policy file there.',
+    policy_syntax: `Line {line} of the policy is not a valid log, witness, group or quorum line. ${GET_POLICY}`,
+    policy_key: `The key in line {line} of the policy is incomplete or does not match its key ID. ${GET_POLICY}`,
+    policy_key_type: `The key in line {line} of the policy must be an Ed25519 key of type {type}. ${GET_POLICY}`,
+    policy_duplicate_key: `Line {line} of the policy repeats an earlier public key. ${GET_POLICY}`,
+    policy_duplicate_name: `Line {line} of the policy uses the name “{name}”, which is already in use. ${GET_POLICY}`,
+    policy_unknown_name: `Line {line} of the policy refers to “{name}”, which no earlier line defines. ${GET_POLICY}`,
+    policy_threshold: `The threshold in line {line} of the policy must be all, any, or 1 to {count}. ${GET_POLICY}`,
+    policy_too_large: 'The policy has more than {limit} logs, witnesses or groups. Use a smaller policy.',
+    policy_quorum: `The policy must have exactly one quorum line. ${GET_POLICY}`,
+    policy_no_log: `The policy names no log, so it cannot identify a ledger. ${GET_POLICY}`,
+    proof_is_policy: 'The proof field contains a policy. Put the proof file there.',
+    proof_format: 'This is not a proof, because its first line is not {format}. Choose a .tlog-proof file.',
+    proof_syntax: `Line {line} of the proof is damaged or missing. ${GET_PROOF}`,
+    checkpoint_syntax: `Line {line} of the proof, which is part of its checkpoint, is damaged or missing. ${GET_PROOF}`,
+    unknown_log:
+        'The policy does not list the log “{origin}”. The proof belongs to another ledger, or to a history that was ' +
+        'started again after a rollback. Check that you have the right policy.',
+    log_signature_missing:
+        'The log key in the policy has not signed the checkpoint. Check that you have the right policy.',
+    bad_signature: `The signature of “{name}” does not match the checkpoint. ${ALTERED}`,
+    quorum_not_met:
+        'The checkpoint lacks cosignatures that the policy requires: “{name}” has {have} of {need}. ' +
+        'Download a newer proof, and check that the policy is current.',
+    too_old:
+        'The cosignatures of “{name}” are older than the maximum age. Download a newer proof, or allow a greater age.',
+    future_time: 'The cosignatures of “{name}” are dated in the future. Check the clock of this device.',
+    evidence_missing: `The proof has no “extra” line, so it names no transaction or balance. ${GET_PROOF}`,
+    evidence_version: 'The proof has version {version}, which this page cannot read. Use a newer verifier.',
+    evidence_syntax: `The field “{field}” of the proof is damaged or missing. ${GET_PROOF}`,
+    wrong_block: `The proof is for block {index}, but it contains the header of block {number}. ${ALTERED}`,
+    not_included: `The signed history does not contain this block {number}. ${ALTERED}`,
+    bad_transaction_proof: `The block does not contain this transaction. ${ALTERED}`,
+    bad_receipt_proof: `The receipt does not belong to this transaction in this block. ${ALTERED}`,
+    bad_account_proof: `The account does not match the state of the block. ${ALTERED}`,
+    bad_storage_proof: `The token balance does not match the storage of the contract. ${ALTERED}`,
+    transaction_type: 'The transaction has type {type}, which this page cannot read. Use a newer verifier.',
+    undecodable: `The part “{part}” of the proof cannot be decoded. ${ALTERED}`,
+};
+
+export const EN = {
+    ...REASONS,
+    title: 'Verify a proof',
+    introduction:
+        'Check that a transaction or a balance is part of the ledger history that its witnesses signed. ' +
+        'This page works offline and sends nothing.',
+    proof: 'Proof',
+    proofHint: 'A .tlog-proof file from the wallet, the explorer or the command otento proof.',
+    proofChoose: 'Choose the proof file',
+    proofPaste: 'Paste the proof instead',
+    proofText: 'Text of the proof',
+    policy: 'Policy',
+    policyHint: 'The file that lists the keys you trust. Get it from your auditor, not from the sender of the proof.',
+    policyChoose: 'Choose the policy file',
+    policyPaste: 'Paste the policy instead',
+    policyText: 'Text of the policy',
+    pasted: 'Pasted text',
+    noFile: 'No file',
+    drop: 'Drop the proof and the policy here',
+    ageMax: 'Maximum age of the cosignatures',
+    ageNone: 'No limit',
+    needBoth: 'Choose a proof and a policy, or drop both files on this page.',
+    needProof: 'Now choose the proof.',
+    needPolicy: 'Now choose the policy.',
+    checking: 'Checking…',
+    valid: 'The proof is valid',
+    invalid: 'The proof was rejected',
+    unusable: 'The proof could not be checked',
+    internal: 'This page failed while checking the proof: {error}. Try the command otento verify.',
+    code: 'Reason code',
+    validSucceeded: 'This transaction is in block {number}, and it succeeded.',
+    validFailed: 'This transaction is in block {number}, but it failed and transferred nothing.',
+    validTransaction: 'This transaction is in block {number}. The proof does not show whether it succeeded.',
+    validBalance: 'This was the balance after block {number}.',
+    validToken: 'The contract stored this value for the holder after block {number}.',
+    noOutsideWitness:
+        'No outside witness in the policy has cosigned. The operator alone could have signed a different history too.',
+    transaction: 'Transaction',
+    account: 'Account balance',
+    token: 'Token balance',
+    hash: 'Hash',
+    status: 'Status',
+    succeeded: 'Succeeded',
+    failed: 'Failed',
+    unrecorded: 'Not recorded in receipts before Byzantium',
+    private: 'Private GoQuorum transaction; its result is not public',
+    from: 'From',
+    to: 'To',
+    newContract: 'A new contract',
+    value: 'Value',
+    transfers: 'Token transfers',
+    more: 'Show more ({count} left)',
+    contract: 'Token contract',
+    notContract: 'This address has no contract code.',
+    amount: 'Amount',
+    units: 'in the token’s smallest unit',
+    address: 'Address',
+    absent: 'The ledger has no account at this address.',
+    balance: 'Balance',
+    nonce: 'Nonce',
+    holder: 'Holder',
+    mappingSlot: 'Mapping slot',
+    block: 'Block',
+    blockHash: 'Block hash',
+    blockTime: 'Block time',
+    noTime: 'Not recorded',
+    checkpoint: 'Signed checkpoint',
+    log: 'Log',
+    covers: 'Covers',
+    blocksUpTo: 'Blocks 0 to {number}',
+    member: 'cluster member',
+    witness: 'outside witness',
+    notSigned: 'Did not cosign',
+    future: 'in the future',
+    notChecked: 'What this page did not check',
+    limitPolicy: 'Whether the policy is genuine, and whether its witnesses are independent of the operator.',
+    limitAge: 'The age of the cosignatures. An old proof stays valid, but it does not describe the ledger today.',
+    limitLater: 'What happened after block {number}. Later transactions can have changed any balance.',
+    limitOwner: 'Who controls an address, and whether the owner of its key intended a transaction.',
+    limitEvents:
+        'Which token a contract represents, and its decimals. Any contract can report a transfer, so compare the ' +
+        'contract address with the one that you expect.',
+    limitSlot:
+        'That mapping slot {slot} holds the token’s balances, and the token’s decimals. Both depend on the contract, ' +
+        'and a wrong slot usually shows zero. The Otento wallet’s coin uses slot 0.',
+    footer: 'A modified copy of this page can show any result. For an audit, take the page from an Otento release.',
+    licences: 'Licences',
+};
+
+export type Messages = Record<keyof typeof EN, string>;
