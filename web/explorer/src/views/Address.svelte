@@ -10,6 +10,7 @@
     import Functions from '../parts/Functions.svelte';
     import Id from '../parts/Id.svelte';
     import Notice from '../parts/Notice.svelte';
+    import Proof from '../parts/Proof.svelte';
     import { amount, ether, plural, formatInteger } from '../../../shared/numbers';
     import { cut, printable, shorten } from '../../../shared/plain';
 
@@ -87,3 +88,4 @@
     <Notice retry={account.load}>{account.problem}</Notice>
 {/if}
 {#if live.number !== null}<Activity {address} />{/if}
+{#if found}<Proof subject={{ account: address, isToken: found.token !== null }} />{/if}

@@ -12,6 +12,7 @@
     import LongText from '../parts/LongText.svelte';
     import Notice from '../parts/Notice.svelte';
     import Pager from '../parts/Pager.svelte';
+    import Proof from '../parts/Proof.svelte';
     import Values from '../parts/Values.svelte';
     import { amount, ether, plural, formatInteger } from '../../../shared/numbers';
     import { shorten } from '../../../shared/plain';
@@ -148,6 +149,7 @@
             {/if}
         </section>
     {/if}
+    {#if header}<Proof subject={{ transaction: t.hash, block: Number(header.number) }} />{/if}
 {:else if found.problem}
     <Notice retry={found.load}>{found.problem}</Notice>
 {:else if t === null}
