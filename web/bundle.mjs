@@ -94,6 +94,7 @@ export async function standalone(page) {
 export async function bundle(page) {
     const source = join(HERE, page, 'src');
     const built = await compile(source, true);
+    /** @type {{path: string, bytes: Buffer, type?: string}[]} */
     const files = built.outputFiles.map((file) => ({
         path: `/${basename(file.path)}`,
         bytes: Buffer.from(file.contents),
