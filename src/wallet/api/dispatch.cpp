@@ -26,7 +26,12 @@ using payments::Outcome;
 constexpr size_t USER_BODY_BYTES_MAX = size_t{64} << 10;
 
 /// The routes whose handlers wait for a node.
-constexpr std::string_view LEDGER_READ_PATHS[] = {"/api/me", "/api/status", "/api/audit"};
+constexpr std::string_view LEDGER_READ_PATHS[] = {"/api/me",
+                                                  "/api/status",
+                                                  "/api/audit",
+                                                  "/api/proofs",
+                                                  "/api/proofs/transaction",
+                                                  "/api/proofs/balance"};
 
 std::string_view path_in(std::string_view target) {
     return target.substr(0, target.find('?'));

@@ -86,6 +86,7 @@ std::span<const Route> routes() {
         add_user_admin_routes(out);
         add_payment_routes(out);
         add_history_routes(out);
+        add_proof_routes(out);
         add_audit_routes(out);
         add_balance_audit_routes(out);
         add_admin_routes(out);

@@ -94,6 +94,7 @@ void add_user_routes(std::vector<Route>& out);
 void add_user_admin_routes(std::vector<Route>& out);
 void add_payment_routes(std::vector<Route>& out);
 void add_history_routes(std::vector<Route>& out);
+void add_proof_routes(std::vector<Route>& out);
 void add_audit_routes(std::vector<Route>& out);
 void add_balance_audit_routes(std::vector<Route>& out);
 void add_admin_routes(std::vector<Route>& out);

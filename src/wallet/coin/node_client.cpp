@@ -149,6 +149,12 @@ class NodeClient::Responses {
     [[nodiscard]] std::optional<Value> error(size_t index) const {
         return responses_[index] ? responses_[index]->find("error") : std::nullopt;
     }
+    /// Returns true if the node does not serve the method of a call.
+    [[nodiscard]] bool method_missing(size_t index) const {
+        constexpr int64_t METHOD_MISSING = -32601;
+        const auto failure = error(index);
+        return failure && jsonrpc::number_of<int64_t>(*failure, "code") == METHOD_MISSING;
+    }
     [[nodiscard]] Result<Value, std::string> result(size_t index) const {
         if (const auto found =
                 responses_[index] ? responses_[index]->find("result") : std::nullopt) {
@@ -362,9 +368,7 @@ Result<std::vector<Bytes>, std::string> NodeClient::raw_transactions(
             batch.add("eth_getRawTransactionByHash", {to_hex0x(transactions[i])});
         },
         [](const Responses& responses, size_t first) -> Result<Bytes, std::string> {
-            constexpr int64_t METHOD_MISSING = -32601;
-            const auto error = responses.error(first);
-            if (error && jsonrpc::number_of<int64_t>(*error, "code") == METHOD_MISSING) {
+            if (responses.method_missing(first)) {
                 return Bytes{};
             }
             TRY(const Value raw, responses.result(first));
@@ -412,6 +416,55 @@ Result<std::vector<std::optional<BlockHeader>>, std::string> NodeClient::headers
             TRY(const Value block, responses.result(first));
             return header_of(block);
         });
+}
+
+Result<bool, std::string> NodeClient::has_checkpoint() {
+    Batch batch;
+    batch.add("otento_attestation");
+    TRY(const Responses responses, exchange(batch));
+    if (responses.method_missing(0)) {
+        return false;
+    }
+    TRY(const Value attestation, responses.result(0));
+    const auto checkpoint = attestation.find("checkpoint");
+    return checkpoint && checkpoint->is_object();
+}
+
+Result<std::string, ProofError> NodeClient::transaction_proof(const Hash& transaction) {
+    Batch batch;
+    batch.begin("otento_proof").begin_object().key("transaction").data(transaction).end_object();
+    batch.end();
+    return exchange_proof(batch);
+}
+
+Result<std::string, ProofError> NodeClient::token_balance_proof(const TokenBalance& balance) {
+    Batch batch;
+    jsonrpc::Writer& request = batch.begin("otento_proof").begin_object();
+    request.key("account").data(balance.holder).key("token").data(balance.contract);
+    request.key("mappingSlot").number(balance.mapping_slot).end_object();
+    batch.end();
+    return exchange_proof(batch);
+}
+
+Result<std::string, ProofError> NodeClient::exchange_proof(Batch& batch) {
+    const auto responses = exchange(batch);
+    if (!responses) {
+        return Err(ProofError{.message = responses.error()});
+    }
+    const auto result = responses->result(0);
+    if (result && !text_of(*result, "proof").empty()) {
+        return std::string(text_of(*result, "proof"));
+    }
+    const auto error = responses->error(0);
+    const auto data = error ? error->find("data") : std::nullopt;
+    const std::string_view code = data ? text_of(*data, "code") : "";
+    ProofError out{.message = result ? "its response lacks the field 'proof'" : result.error()};
+    if (code == "NOT_ATTESTED_YET") {
+        out.kind = ProofError::Kind::not_attested_yet;
+    } else if (code == "ATTESTATION_NOT_SET_UP" || responses->method_missing(0)) {
+        out.kind = ProofError::Kind::not_set_up;
+    }
+    return Err(std::move(out));
 }
 
 }  // namespace otento::coin

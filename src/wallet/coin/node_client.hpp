@@ -85,6 +85,24 @@ enum class SendError {
 /// code -32000 for all of these cases, so geth's message texts are the only way to tell them apart.
 [[nodiscard]] SendError classify_send_error(std::string_view message) noexcept;
 
+/// A holder's entry in a token contract's mapping of balances.
+struct TokenBalance {
+    Address contract{};
+    Address holder{};
+    uint64_t mapping_slot = 0;  ///< The storage slot of the mapping.
+};
+
+/// Why a node returned no proof.
+struct ProofError {
+    enum class Kind {
+        not_attested_yet,  ///< The node's newest checkpoint does not cover the block.
+        not_set_up,        ///< The node has no checkpoint, or does not serve proofs at all.
+        other,
+    };
+    Kind kind = Kind::other;
+    std::string message{};
+};
+
 /// Sends JSON-RPC requests to a list of nodes, and fails over to the next node when one does not
 /// respond. It splits long lists of calls into batches that nodes accept. Not thread-safe.
 class NodeClient {
@@ -141,6 +159,13 @@ class NodeClient {
         std::span<const uint64_t> blocks);
     static constexpr uint64_t LATEST = UINT64_MAX;
 
+    /// Returns true if the node has a signed checkpoint, from which it can make proofs.
+    [[nodiscard]] Result<bool, std::string> has_checkpoint();
+    /// Returns the proof file of a transaction and its receipt.
+    [[nodiscard]] Result<std::string, ProofError> transaction_proof(const Hash& transaction);
+    /// Returns the proof file of a token balance at the last block of the newest checkpoint.
+    [[nodiscard]] Result<std::string, ProofError> token_balance_proof(const TokenBalance& balance);
+
   private:
     class Batch;
     class Responses;
@@ -152,6 +177,8 @@ class NodeClient {
     template <typename T, typename Add, typename Read>
     [[nodiscard]] Result<std::vector<T>, std::string> for_each(size_t count, const Add& add,
                                                                const Read& read);
+    /// Sends a batch whose only call is otento_proof, and returns the proof file.
+    [[nodiscard]] Result<std::string, ProofError> exchange_proof(Batch& batch);
     /// Makes one call and returns the text of its result.
     [[nodiscard]] Result<std::string, std::string> call_method(
         std::string_view method, std::initializer_list<std::string_view> parameters = {});

@@ -33,5 +33,5 @@ otento_module(payments
     chat_replies.cpp employees.cpp logins.cpp merged_history.cpp merges.cpp
     user_changes.cpp user_emails.cpp user_search.cpp user_text.cpp
     admin_operations.cpp approval_limit.cpp payroll.cpp payroll_batch.cpp payroll_file.cpp payroll_queue.cpp
-    payroll_recovery.cpp proposals.cpp
+    payroll_recovery.cpp proofs.cpp proposals.cpp
   TESTS approvals_test.cpp engine_test.cpp payments_test.cpp payroll_test.cpp users_test.cpp)

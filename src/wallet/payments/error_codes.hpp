@@ -101,6 +101,15 @@ inline constexpr ErrorCode USER_NOT_FOUND{"USER_NOT_FOUND",
 inline constexpr ErrorCode PAYMENT_NOT_FOUND{
     "PAYMENT_NOT_FOUND", "No payment with this ID was sent or received by the caller.",
     "Use the ID from the response that created the payment."};
+inline constexpr ErrorCode TRANSACTION_NOT_FOUND{
+    "TRANSACTION_NOT_FOUND", "No payment that the caller may see has this transaction hash.",
+    "Use the field 'transaction' of an entry from /api/history or /api/feed."};
+inline constexpr ErrorCode NOT_ATTESTED_YET{
+    "NOT_ATTESTED_YET", "The payment's block is newer than the ledger's newest signed checkpoint.",
+    "Retry in a minute. If the error persists, the operator must check the checkpoint publisher."};
+inline constexpr ErrorCode ATTESTATION_NOT_SET_UP{
+    "ATTESTATION_NOT_SET_UP", "The node has no signed checkpoint, so it cannot make proofs.",
+    "Run otento archive --attest, and include otento in the node's --http.api."};
 inline constexpr ErrorCode PROPOSAL_NOT_FOUND{
     "PROPOSAL_NOT_FOUND", "The proposal does not exist, or was already approved or withdrawn.",
     "List the open proposals with /api/admin/proposals."};

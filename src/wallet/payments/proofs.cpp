@@ -1,0 +1,77 @@
+#include <wallet/payments/proofs.hpp>
+
+#include <common/base/hex.hpp>
+
+#include <algorithm>
+
+namespace otento::payments {
+namespace {
+
+/// The storage slot of the mapping of balances, which is the first variable of contracts/Coin.sol
+/// (inherited from OpenZeppelin's ERC20).
+constexpr uint64_t BALANCES_SLOT = 0;
+
+/// Returns true if one of the transaction's entries is visible to `caller`. The table has no index
+/// of transactions, so the block number selects the rows.
+Outcome<bool> may_see_transaction(sql::Database& database, const User& caller, uint64_t block,
+                                  const Hash& transaction) {
+    TRY(const auto rows,
+        database.run("SELECT kind, sender, receiver FROM entries WHERE block = $1 AND tx = $2",
+                     {static_cast<int64_t>(block), to_hex0x(transaction)}));
+    TRY(auto accounts, merged_accounts(database, caller.id));
+    accounts.push_back(caller);
+    const auto is_own = [&](std::string_view address) {
+        return std::ranges::any_of(
+            accounts, [&](const User& account) { return to_hex0x(account.address) == address; });
+    };
+    return std::ranges::any_of(rows, [&](const sql::Row& row) {
+        return caller.role != Role::user || row.text(0) == "bonus" || is_own(row.text(1)) ||
+               is_own(row.text(2));
+    });
+}
+
+Outcome<std::string> proof_file_of(Result<std::string, coin::ProofError> response) {
+    if (response) {
+        return *std::move(response);
+    }
+    switch (response.error().kind) {
+        case coin::ProofError::Kind::not_attested_yet:
+            return Err(
+                Error(NOT_ATTESTED_YET,
+                      "the witnesses have not signed this block yet; try again in a minute"));
+        case coin::ProofError::Kind::not_set_up:
+            return Err(Error(ATTESTATION_NOT_SET_UP,
+                             "the ledger offers no proofs, because its node has no signed "
+                             "checkpoint; ask the operator to publish checkpoints"));
+        case coin::ProofError::Kind::other:
+            break;
+    }
+    return Err(Error(CHAIN_UNAVAILABLE, "the node returned no proof: " + response.error().message));
+}
+
+}  // namespace
+
+Outcome<std::string> prove_transaction(sql::Database& database, coin::NodeClient& node,
+                                       const User& caller, const Hash& transaction) {
+    const auto receipts = node.receipts({&transaction, 1});
+    if (!receipts) {
+        return Err(Error(CHAIN_UNAVAILABLE, receipts.error()));
+    }
+    if (const std::optional<coin::Receipt>& receipt = receipts->front()) {
+        TRY(const bool allowed, may_see_transaction(database, caller, receipt->block, transaction));
+        if (allowed) {
+            return proof_file_of(node.transaction_proof(transaction));
+        }
+    }
+    return Err(Error(TRANSACTION_NOT_FOUND,
+                     "no payment that you may see has this transaction hash; use the field "
+                     "'transaction' of an entry in your history"));
+}
+
+Outcome<std::string> prove_balance(coin::NodeClient& node, const Address& contract,
+                                   const User& holder) {
+    return proof_file_of(node.token_balance_proof(
+        {.contract = contract, .holder = holder.address, .mapping_slot = BALANCES_SLOT}));
+}
+
+}  // namespace otento::payments
