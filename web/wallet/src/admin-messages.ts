@@ -233,6 +233,8 @@ export const ADMIN_MESSAGES = { en, ja };
 /** Japanese summaries of the API's error codes. */
 export const JAPANESE_ERRORS: Record<string, string> = {
     INSUFFICIENT_FUNDS: '残高が不足しています。',
+    NOT_ATTESTED_YET: '証明はまだ作成できません。1分ほど後にもう一度お試しください。',
+    ATTESTATION_NOT_SET_UP: 'この台帳は現在、証明を提供していません。',
     INVALID_AMOUNT: '金額を確認してください。',
     INVALID_CSV: 'ファイルを読み込めません。',
     USER_NOT_FOUND: '該当する社員がいないか、無効になっています。',

@@ -35,6 +35,7 @@ export interface Payment {
 }
 export interface Entry {
     cursor: string;
+    transaction: string;
     kind: string;
     type: 'transfer' | 'bonus' | 'mint' | 'burn';
     from: string;

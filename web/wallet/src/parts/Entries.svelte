@@ -4,6 +4,7 @@
     import { get, errorMessage, wallet, type Entry } from '../api.svelte';
     import { language, t, translateIfKnown } from '../messages.svelte';
     import Amount from './Amount.svelte';
+    import ProofLink from './ProofLink.svelte';
 
     let { path }: { path: '/api/feed' | '/api/history' } = $props();
 
@@ -14,6 +15,7 @@
     let loaded = $state(false);
     let more = $state(false);
     let problem = $state('');
+    let hasProofs = $state(false);
     let list: HTMLOListElement | undefined;
     let loading = Promise.resolve();
     let updateIsQueued = false;
@@ -74,9 +76,21 @@
             enqueue(loadNewer);
         });
     });
+
+    $effect(() => {
+        if (path === '/api/history') {
+            // The history is useful without its proofs, so a failure only hides the links.
+            void get<{ available: boolean }>('/api/proofs')
+                .catch(() => null)
+                .then((proofs) => {
+                    hasProofs = proofs?.available ?? false;
+                });
+        }
+    });
 </script>
 
 {#if problem}<p class="notice" role="alert">{problem}</p>{/if}
+{#if hasProofs}<p><ProofLink href="/api/proofs/balance" label={t('balanceProof')} /></p>{/if}
 <ol class="entries" bind:this={list}>
     {#each entries as entry (entry.cursor)}
         <li>
@@ -95,6 +109,10 @@
                 <Ago time={entry.atMs} language={language()} />{#if entry.category}{' · '}{translateIfKnown(
                         entry.category,
                     )}{/if}
+                {#if hasProofs}· <ProofLink
+                        href="/api/proofs/transaction?hash={entry.transaction}"
+                        label={t('proof')}
+                    />{/if}
             </p>
         </li>
     {:else}{#if loaded}<li class="empty">{t(path === '/api/feed' ? 'noBonuses' : 'noHistory')}</li>{/if}{/each}
