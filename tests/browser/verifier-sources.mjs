@@ -136,6 +136,7 @@ await suite("the verifier's parsers and checks", async () => {
         await rejects(check(altered(proofs.balance, (p) => { p.evidence.account.address = bob.address; })), { code: 'bad_account_proof' });
         await rejects(check(altered(proofs.balance, (p) => { p.evidence.version = 2; })), { code: 'evidence_version' });
         await rejects(check(altered(proofs.balance, (p) => { p.evidence.transaction = {}; })), { code: 'evidence_syntax' });
+        await rejects(check(altered(proofs.balance, (p) => { p.evidence.account.tokn = {}; })), { values: { field: 'tokn' } });
         await rejects(check(altered(proofs.balance, (p) => { p.evidence.header = '0xc180'; })), { code: 'undecodable' });
     });
 

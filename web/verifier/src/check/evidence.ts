@@ -30,6 +30,14 @@ function objectOf(value: unknown, field: string): Record<string, unknown> {
     return value as Record<string, unknown>;
 }
 
+/** Rejects fields that this version does not have, so that a damaged name cannot change what the proof is about. */
+function rejectUnknown(rest: Record<string, unknown>): void {
+    const [field] = Object.keys(rest);
+    if (field !== undefined) {
+        throw invalid(field);
+    }
+}
+
 function bytesOf(value: unknown, field: string, length?: number): Uint8Array {
     if (typeof value !== 'string' || !value.startsWith('0x') || value.length % 2 !== 0) {
         throw invalid(field);
@@ -55,7 +63,8 @@ function nodesOf(value: unknown, field: string): Uint8Array[] {
 }
 
 function transactionOf(value: unknown): TransactionEvidence {
-    const { index, transactionProof, receiptProof } = objectOf(value, 'transaction');
+    const { index, transactionProof, receiptProof, ...rest } = objectOf(value, 'transaction');
+    rejectUnknown(rest);
     return {
         index: numberOf(index, 'index'),
         transactionProof: nodesOf(transactionProof, 'transactionProof'),
@@ -64,7 +73,8 @@ function transactionOf(value: unknown): TransactionEvidence {
 }
 
 function tokenOf(value: unknown): AccountEvidence['token'] {
-    const { holder, mappingSlot, storageProof } = objectOf(value, 'token');
+    const { holder, mappingSlot, storageProof, ...rest } = objectOf(value, 'token');
+    rejectUnknown(rest);
     return {
         holder: bytesOf(holder, 'holder', ADDRESS_BYTES),
         mappingSlot: numberOf(mappingSlot, 'mappingSlot'),
@@ -73,7 +83,8 @@ function tokenOf(value: unknown): AccountEvidence['token'] {
 }
 
 function accountOf(value: unknown): AccountEvidence {
-    const { address, accountProof, token } = objectOf(value, 'account');
+    const { address, accountProof, token, ...rest } = objectOf(value, 'account');
+    rejectUnknown(rest);
     return {
         address: bytesOf(address, 'address', ADDRESS_BYTES),
         accountProof: nodesOf(accountProof, 'accountProof'),
@@ -92,10 +103,11 @@ export function parseEvidence(extra: Uint8Array | null): Evidence {
     } catch {
         throw invalid('extra');
     }
-    const { version, header, transaction, account } = objectOf(json, 'extra');
+    const { version, header, transaction, account, ...rest } = objectOf(json, 'extra');
     if (numberOf(version, 'version') !== VERSION) {
         throw new Rejection('evidence_version', { version: Number(version) });
     }
+    rejectUnknown(rest);
     if ((transaction === undefined) === (account === undefined)) {
         throw invalid('transaction, account');
     }
