@@ -100,7 +100,9 @@ await suite("the wallet's proofs", async () => {
     });
 
     step('the account that a merge keeps gets the proofs of the duplicate', async () => {
-        await admin.post('/api/admin/merge', { duplicate: daichi.id, into: emi.id });
+        await admin.post('/api/admin/user', { person: fuyu.id, role: 'admin' });
+        const { id } = await admin.post('/api/admin/merge', { duplicate: daichi.id, into: emi.id });
+        await fuyu.post('/api/admin/user-changes/approve', { id });
         assert.match(await outcomeOf(emi, routeOf(lunch.transaction)), /^200 /);
     });
 
