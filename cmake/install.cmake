@@ -1,4 +1,5 @@
-# Installs the programs, man pages, shell completion, systemd units and licence. Supports any prefix, and DESTDIR.
+# Installs the programs, man pages, shell completion, systemd units, verifier page and licence.
+# Supports any prefix, and DESTDIR.
 include(GNUInstallDirs)
 install(TARGETS otento otento-console otento-tools)
 install(TARGETS otento-fleet otento-wallet OPTIONAL)  # A node-only build does not produce them.
@@ -11,6 +12,9 @@ foreach(program otento otento-fleet otento-wallet)
 endforeach()
 install(FILES ${CMAKE_SOURCE_DIR}/LICENSE ${CMAKE_SOURCE_DIR}/deploy/otento.toml ${CMAKE_SOURCE_DIR}/deploy/wallet.toml
   DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/otento)
+otento_standalone_page(verifier_page verifier ${CMAKE_BINARY_DIR}/otento-verifier.html)
+add_dependencies(otento-tools verifier_page)
+install(FILES ${CMAKE_BINARY_DIR}/otento-verifier.html DESTINATION ${CMAKE_INSTALL_DATADIR}/otento)
 # Generate the systemd units at install time: they contain the programs' paths, which depend on the prefix.
 install(CODE "
   foreach(unit otento otento-wallet)

@@ -7,6 +7,8 @@ if(OTENTO_BENCH)
     ../../src/ledger/chain/testing/fixture.cpp DEPS migrate config node LIBS fmt::fmt GTest::gtest mimalloc)
   otento_program(permission_bench SOURCES permission_bench.cpp ../../src/ledger/chain/testing/fixture.cpp
     DEPS chain permission_genesis LIBS fmt::fmt mimalloc)
+  otento_program(proof_bench SOURCES proof_bench.cpp ../../src/ledger/chain/testing/fixture.cpp
+    DEPS attestor LIBS fmt::fmt mimalloc)
   otento_program(state_bench SOURCES state_bench.cpp DEPS cli state LIBS fmt::fmt mimalloc)
   otento_program(state_micro SOURCES state_micro.cpp DEPS state
     LIBS benchmark::benchmark benchmark::benchmark_main fmt::fmt mimalloc)

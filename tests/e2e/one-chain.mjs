@@ -43,6 +43,7 @@ describe('one chain', { concurrency: 3 }, () => {
         await waitUntilUnready(forgotten, /rejects the block.*genesis file/);
         assert.equal(await forgotten.call('eth_blockNumber'), '0x1');
         await assert.rejects(scenario.commit(forgotten), /this node has halted/);
+        await assert.rejects(forgotten.call('otento_checkpoint'), (error) => error.data?.code === 'COSIGNING_REFUSED');
         await reconfigure(forgotten);
         assert.equal((await forgotten.waitForReceipt(last.transactionHash)).blockHash, last.blockHash);
 

@@ -26,6 +26,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     }
     static_cast<void>(sync::decode_state_chunk(in));
     static_cast<void>(sync::decode_anchor(in));
+    if (const auto cosigned = sync::decode_head_cosignature(in)) {
+        ASSERT(sync::decode_head_cosignature(sync::encode_head_cosignature(*cosigned)));
+    }
     if (const auto texts = sync::decode_handoff_response(in)) {
         ASSERT(*sync::decode_handoff_response(sync::encode_handoff_response(*texts)) == *texts);
     }

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { tlogSeeds } from './tlog-seeds.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const VECTORS = resolve(ROOT, process.env.OTENTO_VECTORS ?? '../shared/vectors');
@@ -41,10 +42,15 @@ function seedsOfChain(file) {
         write('fuzz_rlp', block);
         if (n === 0) write('fuzz_archive', block);
         const header = item(bytes, body)[1];
+        if (n < 2) {
+            const account = { address: `0x${'11'.repeat(20)}`, accountProof: [] };
+            write('fuzz_evidence', JSON.stringify({ version: 1, header: `0x${bytes.subarray(body, header).toString('hex')}`, account }));
+        }
         const [first, last] = item(bytes, header);
         for (let tx = first; tx < last && transactions < TRANSACTIONS; transactions++) {
             const next = item(bytes, tx)[1];
             write('fuzz_transaction', bytes.subarray(tx, next));
+            if (transactions < 5) write('fuzz_evidence', bytes.subarray(tx, next));
             tx = next;
         }
         at = end;
@@ -93,6 +99,7 @@ write('fuzz_table', '\x00<w><row r="2"><c t="s"><v>0</v></c><c r="C2" t="inlineS
 write('fuzz_jwt', `Bearer ${part({ alg: 'HS256' })}.${part({ iat: 1_800_000_000, aud: ['a'] })}.AAAA`);
 write('fuzz_jwt', `${part({ alg: 'ES256', kid: 'a' })}.${part({ exp: 1.5, iss: 'x' })}.${'A'.repeat(86)}`);
 write('fuzz_jwt', JSON.stringify({ keys: [{ kty: 'RSA', n: 'w'.repeat(342), e: 'AQAB' }, { kty: 'EC', crv: 'P-256', x: 'A'.repeat(43), y: 'A'.repeat(43) }] }));
+for (const text of tlogSeeds()) write('fuzz_tlog', text);
 write('fuzz_requests', 'minBlock=1200&fresh=true');
 write('fuzz_requests', '1m30s');
 write('fuzz_requests', JSON.stringify([{ tracer: 'muxTracer', tracerConfig: { callTracer: { withLog: true }, prestateTracer: { diffMode: true } }, timeout: '5s' },

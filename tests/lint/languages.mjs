@@ -22,7 +22,7 @@ function lint(program, words, cwd = ROOT) {
     if (!passed) process.exitCode = 1;
 }
 
-lint('gofmt', ['-d', ...FOLDERS]);
+lint('gofmt', ['-d', ...FOLDERS, 'tests/e2e/attest']);
 // The code compiles only together with the generated bindings, so go vet reads the copy that scripts/setup has built.
 lint('go', ['vet', './...'], join(CLIENTS, 'go/module'));
 lint(join(CLIENTS, 'python/bin/ruff'), ['check', ...RUFF_OPTIONS, '--select', 'B,E,F,I,UP,W', ...FOLDERS]);

@@ -57,6 +57,13 @@ const SECTIONS = {
         ['Genesis file', 'ledger/config/genesis.hpp', 'GENESIS_BYTES_MAX', 'bytes'],
         ['Other configuration files', 'common/text/text_file.hpp', 'TEXT_FILE_BYTES_MAX', 'bytes'],
     ],
+    'Tamper-evident history': [
+        ['Policy file', 'common/tlog/policy.hpp', 'POLICY_BYTES_MAX', 'bytes'],
+        ['Logs, witnesses and groups in a policy, each', 'common/tlog/policy.hpp', 'POLICY_ITEMS_MAX'],
+        ['Signed checkpoint', 'common/tlog/note.hpp', 'NOTE_BYTES_MAX', 'bytes'],
+        ['Signatures on a checkpoint', 'common/tlog/note.hpp', 'NOTE_SIGNATURES_MAX'],
+        ['Proof file', 'common/tlog/proof.hpp', 'PROOF_BYTES_MAX', 'bytes'],
+    ],
     'Wallet': [
         ["Characters in a payment's message", 'wallet/payments/payment_creation.cpp', 'NOTE_CHARACTERS_MAX'],
         ['Idempotency key', 'wallet/payments/payment_creation.cpp', 'IDEMPOTENCY_KEY_BYTES_MAX', 'bytes'],
