@@ -181,6 +181,10 @@ Result<AccountFacts, std::string> account_facts(Value part, const types::Header&
         account = *decoded;
     }
     AccountFacts out{.address = address, .balance = account.balance, .nonce = account.nonce};
+    // A damaged name of the optional field must not turn the proof into one of another balance.
+    if (part.size() != (part.find("token") ? 3U : 2U)) {
+        return Err(std::string("the field 'account' has an unknown or repeated field"));
+    }
     if (const auto token = part.find("token")) {
         TRY(out.token, token_facts(*token, account.storage_root));
     }

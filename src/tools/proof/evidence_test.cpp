@@ -137,6 +137,12 @@ TEST(Evidence, an_absent_slot_proves_a_zero_balance) {
     EXPECT_EQ(balance(TOKEN), uint256(0));
 }
 
+TEST(Evidence, a_damaged_token_field_does_not_prove_the_balance_of_the_contract) {
+    std::string evidence = token_evidence(HOLDER);
+    evidence[evidence.find("token")] = 'x';
+    EXPECT_FALSE(derive_facts(evidence));
+}
+
 TEST(ProofFile, rejects_every_changed_digit_of_the_evidence) {
     const tlog::SignerKey key("log.example", tlog::KeyType::log, tlog::Seed{});
     const auto policy = tlog::parse_policy(
