@@ -40,6 +40,9 @@ class Coordinator {
     [[nodiscard]] const HeadAnnouncer& announcer() const noexcept { return announcer_; }
     [[nodiscard]] FilterTable& filters() noexcept { return filters_; }
 
+    /// Returns the number of requests that prepare() has not completed yet.
+    [[nodiscard]] size_t preparing() const noexcept { return preparing_; }
+
   private:
     void reply(MemberId to, Response response);
     [[nodiscard]] Pending absorb(std::vector<Response> responses);

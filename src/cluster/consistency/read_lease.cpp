@@ -12,7 +12,8 @@ constexpr size_t CATCH_UPS_MAX = 8;
 }  // namespace
 
 void ReadLease::raise_floor(uint64_t head) noexcept {
-    floor_ = std::max(floor_.load(), head);
+    for (uint64_t now = floor_; now < head && !floor_.compare_exchange_weak(now, head);) {
+    }
 }
 
 void ReadLease::wait(Done done) {

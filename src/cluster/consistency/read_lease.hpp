@@ -21,7 +21,7 @@ constexpr uint64_t LEASE_NS = 10 * NS_PER_MS;
 /// How long a request waits for the cluster before it fails.
 constexpr uint64_t WAIT_MAX_NS = 5 * NS_PER_SECOND;
 
-/// One thread owns this object. Any thread may call expires_ns() and floor().
+/// One thread owns this object. Any thread may call expires_ns(), floor() and raise_floor().
 class ReadLease {
   public:
     /// Receives false if this node could not catch up with the cluster.

@@ -56,6 +56,17 @@ void ConsistencyHost::resume(const Task& task) {
 // --- Any thread
 
 void ConsistencyHost::receive(uint64_t from, Bytes frame) {
+    // A client is waiting for the acknowledgement of a new block, so it is sent from this thread.
+    constexpr size_t NOTICE_BYTES_MAX = 16;
+    const auto small =
+        frame.size() <= NOTICE_BYTES_MAX ? consistency::decode_frame(frame) : std::nullopt;
+    const auto* const notice = small ? std::get_if<consistency::HeadNotice>(&*small) : nullptr;
+    if (notice != nullptr && network_ != nullptr) {
+        coordinator_.lease().raise_floor(notice->head);
+        send(from, std::make_shared<const Bytes>(
+                       consistency::encode_frame(consistency::HeadAck{notice->head})));
+        return;
+    }
     (void)inbox_.try_push(
         [this, from, frame = std::move(frame)] { coordinator_.on_frame(from, frame); });
 }
@@ -104,6 +115,11 @@ void ConsistencyHost::prepare(consistency::Query query, consistency::SnapshotDon
     const auto shared = std::make_shared<consistency::SnapshotDone>(std::move(done));
     const bool queued = inbox_.try_push([this, query = std::move(query), shared]() mutable {
         coordinator_.prepare(std::move(query), [this, shared](auto snapshot) {
+            // Waking a second thread for a single request would only add latency.
+            if (coordinator_.preparing() == 0 && inbox_.size() == 0) {
+                (*shared)(std::move(snapshot));
+                return;
+            }
             const auto result = std::make_shared<decltype(snapshot)>(std::move(snapshot));
             resume([shared, result] { (*shared)(std::move(*result)); });
         });
@@ -152,7 +168,7 @@ std::vector<consistency::Member> ConsistencyHost::others() const {
     std::vector<consistency::Member> out;
     for (const raft::Member& member : status->configuration.members) {
         if (member.id != parts_.raft_id) {
-            const auto understands = network_->understands(member.id);
+            const auto understands = network_.load()->understands(member.id);
             out.push_back({.id = member.id,
                            .connected = understands.has_value(),
                            .responds = (understands.value_or(0) & p2p::SHARES_SESSIONS) != 0,
@@ -167,7 +183,7 @@ consistency::MemberId ConsistencyHost::leader() const {
 }
 
 void ConsistencyHost::send(consistency::MemberId to, std::shared_ptr<const Bytes> frame) {
-    network_->send(to, p2p::Channel::consistency, std::move(frame));
+    network_.load()->send(to, p2p::Channel::consistency, std::move(frame));
 }
 
 consistency::Head ConsistencyHost::head() const {

@@ -10,7 +10,7 @@
 namespace otento::runtime {
 
 /// Runs a consistency::Coordinator on its own thread, and the requests that have waited for it on a
-/// second one. Slow RPC methods therefore delay neither of them.
+/// second one, unless only one is waiting. Slow RPC methods run on neither of them.
 class ConsistencyHost final : public consistency::Service, private consistency::Port {
   public:
     struct Parts {
@@ -71,7 +71,7 @@ class ConsistencyHost final : public consistency::Service, private consistency::
                    std::function<void(std::vector<types::RecoveredPtr>)> done) override;
 
     const Parts parts_;
-    p2p::Network* network_ = nullptr;
+    std::atomic<p2p::Network*> network_ = nullptr;
     consistency::Coordinator coordinator_;
     /// The expiry time of the lease that a request last asked to renew.
     std::atomic<uint64_t> renewed_ns_ = 0;
