@@ -11,7 +11,7 @@ std::vector<Job> background_jobs() {
     std::vector<Job> out{
         {.name = "balance check", .interval_ms = 1'000, .run = check_balances},
         {.name = "account recovery", .interval_ms = 1'000, .run = recover_accounts},
-        {.name = "payroll", .interval_ms = 50, .run = run_payroll_job}};
+        {.name = "payroll", .interval_ms = 100, .run = run_payroll_job}};
     add_user_jobs(out);
     return out;
 }

@@ -12,12 +12,10 @@ namespace {
 // On SQLite, other payments wait until a transaction ends. A transaction therefore takes no further
 // lines after a time limit, which matters if the treasury key is in a slow device.
 constexpr int64_t LINES_PER_TRANSACTION = 250;
-constexpr uint64_t TRANSACTION_TIME_LIMIT_MS = 30;
-/// The first call to the signer is small and measures its speed. Later calls fill the time limit.
-constexpr size_t FIRST_SIGNER_CALL_LINES = 25;
-/// The number of pending treasury payments above which the queue waits for the ledger. Other
-/// payments wait behind them in the nodes and in the indexer.
-constexpr int64_t PAYROLL_BACKLOG_MAX = 750;
+constexpr size_t LINES_PER_SIGNER_CALL = 25;
+constexpr uint64_t TRANSACTION_TIME_LIMIT_MS = 100;
+/// The number of pending payments above which the queue waits for the ledger.
+constexpr uint64_t PAYROLL_BACKLOG_MAX = 2'000;
 
 // The condition "state <> 'created'" selects the partial index.
 constexpr std::string_view SELECT_NEXT_RUN = R"(
@@ -59,14 +57,6 @@ PaymentRequest request_for_line(const sql::Row& run, const sql::Row& line) {
     return out;
 }
 
-/// Returns how many more lines a transaction has time for, at the speed of its first `done` lines.
-size_t lines_that_fit(size_t done, uint64_t spent_ms) {
-    const uint64_t left_ms =
-        TRANSACTION_TIME_LIMIT_MS - std::min(spent_ms, TRANSACTION_TIME_LIMIT_MS);
-    const size_t lines = done * left_ms / std::max<uint64_t>(spent_ms, 1);
-    return lines < FIRST_SIGNER_CALL_LINES ? 0 : lines;
-}
-
 bool concerns_one_line(const Error& error) {
     return error.code == USER_NOT_FOUND || error.code == SIGNING_POLICY_VIOLATION ||
            error.code == IDEMPOTENCY_KEY_REUSED || error.code == INVALID_AMOUNT ||
@@ -104,10 +94,8 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
     if (runs.empty()) {
         return false;
     }
-    TRY(const auto pending,
-        database.run(
-            "SELECT count(*) FROM payments WHERE state = 'sending' AND signer = 'office'"));
-    if (pending[0].number(0) >= PAYROLL_BACKLOG_MAX) {
+    TRY(const Backlog backlog, read_backlog(database));
+    if (backlog.count >= PAYROLL_BACKLOG_MAX) {
         return false;
     }
     const sql::Row& run = runs[0];
@@ -124,21 +112,19 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
         for (const sql::Row& line : lines) {
             requests.push_back(request_for_line(run, line));
         }
-        const uint64_t began_ms = now_ms();
+        const uint64_t deadline_ms = now_ms() + TRANSACTION_TIME_LIMIT_MS;
         std::vector<AdminOperation> operations;
-        for (size_t count = FIRST_SIGNER_CALL_LINES;
-             count > 0 && operations.size() < requests.size();
-             count = lines_that_fit(operations.size(), now_ms() - began_ms)) {
+        do {
             const size_t first = operations.size();
-            const auto part =
-                std::span(requests).subspan(first, std::min(count, requests.size() - first));
+            const auto part = std::span(requests).subspan(
+                first, std::min(LINES_PER_SIGNER_CALL, requests.size() - first));
             TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, part));
             for (size_t i = 0; i < outcomes.size(); ++i) {
                 operations.push_back({.position = static_cast<uint64_t>(lines[first + i].number(0)),
                                       .payment_id = outcomes[i].payment_id,
                                       .failure = outcomes[i].failure});
             }
-        }
+        } while (operations.size() < requests.size() && now_ms() < deadline_ms);
         TRY_VOID(store_operations(database, run.text(0), operations));
         return true;
     });
