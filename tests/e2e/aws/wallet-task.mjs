@@ -15,7 +15,8 @@ export class WalletTask {
     /** `options` has the emulator `cloud`, the server `database`, `dir`, `programs` and the task definition's `containers`. */
     static async create(options) {
         const task = Object.assign(new WalletTask(), options);
-        const secret = (await task.environmentOf('database-role')).PGPASSWORD;
+        // The emulator ignores ExcludePunctuation, so the password may contain a quote.
+        const secret = (await task.environmentOf('database-role')).PGPASSWORD.replaceAll("'", "''");
         await task.#sql(task.database.url, {}, `CREATE ROLE master LOGIN CREATEDB CREATEROLE PASSWORD '${secret}'`,
             'CREATE DATABASE wallet OWNER master', 'CREATE DATABASE older OWNER master');
         const [rules] = await task.#sql(task.database.url, {}, 'SHOW hba_file');
