@@ -120,6 +120,7 @@ await suite('tamper-evident history', async () => {
         assert.equal(await balance('--account', `0x${'78'.repeat(20)}`), '0');
         assertRejected(await scenario.otento('proof', '--from', nodes[0].url, '--tx', receipts[2].transactionHash,
             '--checkpoint', join(log.archive, 'checkpoints/2'), '--wait-timeout', '0'), /ATTEST_NOT_YET/);
+        assertRejected(await scenario.otento('proof', '--from', nodes[0].url, '--tx', `0x${'11'.repeat(32)}`), /ATTEST_UNKNOWN_TRANSACTION/);
 
         const text = readFileSync(file, 'utf8');
         assertSuccess(await verify(scenario.write('windows', text.replaceAll('\n', '\r\n'))));

@@ -20,6 +20,10 @@ inline constexpr ErrorCode ATTEST_NOT_YET{
     "ATTEST_NOT_YET", "The block is newer than the newest published checkpoint.",
     "Try again later. If the error persists, the publisher or a witness has stopped."};
 
+inline constexpr ErrorCode ATTEST_UNKNOWN_TRANSACTION{
+    "ATTEST_UNKNOWN_TRANSACTION", "The node has no transaction with the hash in --tx.",
+    "Check the hash, and export the proof once the transaction has a receipt."};
+
 inline constexpr ErrorCode ATTEST_HISTORY_REWRITTEN{
     "ATTEST_HISTORY_REWRITTEN", "The blocks differ from those that a checkpoint commits to.",
     "Treat this as tampering. Keep the blocks and the checkpoints as evidence, and tell the "

@@ -45,8 +45,9 @@ ToolResult<jsonrpc::Value> NodeClient::call(std::string_view method, std::string
     rejection_ = data ? text_of(*data, "code") : "";
     const bool method_off = text_of(*error, "code") == "-32601";
     return Err(ToolError{
-        .code =
-            rejection_ == "CHECKPOINT_MISMATCH" ? ATTEST_MEMBER_CONFLICT : ATTEST_NODE_UNAVAILABLE,
+        .code = rejection_ == "CHECKPOINT_MISMATCH"     ? ATTEST_MEMBER_CONFLICT
+                : rejection_ == "TRANSACTION_NOT_FOUND" ? ATTEST_UNKNOWN_TRANSACTION
+                                                        : ATTEST_NODE_UNAVAILABLE,
         .text = fmt::format("{} rejected {}: {}{}", endpoint(), method,
                             printable(text_of(*error, "message")),
                             method_off ? "; the node's --http.api must include otento" : ""),
