@@ -54,8 +54,8 @@ class MemberTransport final : public client::Transport {
             out.key("checkpoint").string(format_checkpoint(checkpoint));
             out.key("verifierKey").string(format_verifier_key(member_.key.verifier()));
             out.key("cosignature")
-                .string(
-                    format_signature(cosign_checkpoint(member_.key, checkpoint, testing::NOW_S + 99)));
+                .string(format_signature(
+                    cosign_checkpoint(member_.key, checkpoint, testing::NOW_S + 99)));
         }
         return out.end_object().end_object().take();
     }
