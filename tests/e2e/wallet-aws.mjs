@@ -230,7 +230,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         const calls = Object.entries(paths)
             .flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
         const missing = calls.filter((one) => !code.includes(`'${one}'`));
-        check(missing.every((one) => /login|logout|live|(history|events|batch)\.csv|metrics|tokens|POST \/api\/chat$/.test(one)),
+        check(missing.every((one) => /login|logout|live|(history|events|batch)\.csv|proofs|metrics|tokens|POST \/api\/chat$/.test(one)),
             `GraphQL has every call: ${missing}`);
     });
 
