@@ -165,11 +165,15 @@ await clusterSuite('the verifier in a browser', { otento: options.otento, nodes:
     });
 
     step('the keyboard alone switches to Japanese, picks a file from Windows and pastes a policy', async () => {
+        // Playwright starts to intercept file choosers asynchronously, and a key press does not wait for that.
+        const choosing = page.waitForEvent('filechooser');
         await page.reload();
         const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
         await page.getByRole('button', { name: '日本語' }).waitFor();
-        await press('Tab', 'Enter', 'Tab');
-        const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press('Enter')]);
+        await press('Tab', 'Enter');
+        await page.locator('html[lang=ja]').waitFor();
+        await press('Tab');
+        const [chooser] = await Promise.all([choosing, press('Enter')]);
         await chooser.setFiles({ name: '残高.tlog-proof', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${proofs.token.replaceAll('\n', '\r\n')}`) });
         await page.getByText('次にポリシーを選んでください').waitFor();
         await press('Tab', 'Tab', 'Tab', 'Enter', 'Tab');

@@ -12,6 +12,7 @@
 #include <wallet/payments/payments.hpp>
 #include <wallet/payments/reconciliation.hpp>
 #include <wallet/payments/rejections.hpp>
+#include <wallet/payments/user_text_cache.hpp>
 #include <wallet/sql/pool.hpp>
 
 #include <atomic>
@@ -118,6 +119,7 @@ class Context {
     PaymentIntake intake{*this};
     LiveStreams live;
     Guarded<BalanceCheck> balance_check;
+    payments::UserTextCache user_texts;
 
   private:
     /// How long a request waits for one node.

@@ -131,7 +131,22 @@ std::vector<payments::PaymentOrder> PaymentIntake::orders_for(
 }
 
 void PaymentIntake::store(std::span<const IncomingPayment> batch) {
-    const std::vector<payments::PaymentOrder> orders = orders_for(batch);
+    if (context_.outbox.status().behind) {
+        store_orders(batch, orders_for(batch));
+        return;
+    }
+    std::vector<payments::PaymentOrder> orders;
+    for (const IncomingPayment& one : batch) {
+        orders.push_back({.caller = &one.caller, .request = &one.request});
+    }
+    if (const auto rest = store_orders(batch, orders); !rest.empty()) {
+        store_orders(rest, orders_for(rest));
+    }
+}
+
+std::vector<IncomingPayment> PaymentIntake::store_orders(
+    std::span<const IncomingPayment> batch, const std::vector<payments::PaymentOrder>& orders) {
+    std::vector<IncomingPayment> unfunded;
     auto results =
         [&]() -> payments::Outcome<std::vector<payments::Outcome<payments::CreatedPayment>>> {
         TRY(const auto lease, context_.database_pool.acquire());
@@ -140,6 +155,11 @@ void PaymentIntake::store(std::span<const IncomingPayment> batch) {
     payments::SenderWork work;
     const uint64_t now = payments::now_ms();
     for (size_t i = 0; i < batch.size(); ++i) {
+        if (results && !(*results)[i] && !orders[i].balance &&
+            (*results)[i].error().code == payments::INSUFFICIENT_FUNDS) {
+            unfunded.push_back(batch[i]);
+            continue;
+        }
         if (!results || !(*results)[i]) {
             finish(batch[i].respond,
                    error_response(results ? (*results)[i].error() : results.error()));
@@ -165,6 +185,7 @@ void PaymentIntake::store(std::span<const IncomingPayment> batch) {
     if (!work.fresh.empty()) {
         context_.outbox.notify_sender(std::move(work));
     }
+    return unfunded;
 }
 
 void PaymentIntake::confirm(const payments::LedgerChanges& changes) {

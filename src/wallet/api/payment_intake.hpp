@@ -68,8 +68,13 @@ class PaymentIntake {
         uint64_t deadline_ms = 0;
         uint64_t next_poll_ms = 0;
     };
+    /// Stores a batch. It takes balances from a current index, and asks a node only about the
+    /// transfers for which those balances are too low.
     void store(std::span<const IncomingPayment> batch);
-    /// Returns the orders for a batch, with the balances of those who transfer coins.
+    /// Stores the orders for `batch`. Returns the requests that lack funds in the index.
+    std::vector<IncomingPayment> store_orders(std::span<const IncomingPayment> batch,
+                                              const std::vector<payments::PaymentOrder>& orders);
+    /// Returns the orders for a batch, with a node's balances of those who transfer coins.
     [[nodiscard]] std::vector<payments::PaymentOrder> orders_for(
         std::span<const IncomingPayment> batch);
     void finish(const net::HttpRespond& respond, net::HttpResponse response);

@@ -156,12 +156,12 @@ HandlerResult respond_with_users(Request& request, bool for_admin) {
     TRY(const auto requested, request.count("limit", USER_PAGE_MAX));
     const uint64_t limit = requested.value_or(for_admin ? USER_PAGE_MAX : SEARCH_PAGE_DEFAULT);
     TRY(const auto page,
-        payments::list_users(request.database,
-                             {.text = request.value("find"),
-                              .include_disabled = for_admin,
-                              .limit = static_cast<int64_t>(limit),
-                              .after = request.value("after"),
-                              .excluded_id = for_admin ? "" : request.caller().id}));
+        payments::list_users(request.database, {.text = request.value("find"),
+                                                .include_disabled = for_admin,
+                                                .limit = static_cast<int64_t>(limit),
+                                                .after = request.value("after"),
+                                                .excluded_id = for_admin ? "" : request.caller().id,
+                                                .cache = &request.context.user_texts}));
     jsonrpc::Writer out;
     out.begin_array();
     for (const payments::User& user : page.users) {

@@ -318,14 +318,6 @@ Result<std::vector<std::string>, std::string> NodeClient::send(
         });
 }
 
-Result<void, std::string> NodeClient::await_block(const std::string& raw_hex, uint32_t timeout_ms) {
-    Batch batch;
-    batch.begin("eth_sendRawTransactionSync").string(raw_hex).number(uint64_t{timeout_ms});
-    batch.end();
-    TRY_VOID(exchange(batch));
-    return {};
-}
-
 Result<std::vector<std::optional<Receipt>>, std::string> NodeClient::receipts(
     std::span<const Hash> transactions) {
     return for_each<std::optional<Receipt>>(
@@ -385,13 +377,21 @@ Result<std::vector<Bytes>, std::string> NodeClient::raw_transactions(
 
 Result<LogPage, std::string> NodeClient::logs(const LogQuery& query) {
     Batch batch;
-    // The headers come first. A node that has a block then also has its logs.
+    if (!query.awaited.empty()) {
+        batch.begin("eth_sendRawTransactionSync")
+            .string(query.awaited)
+            .number(uint64_t{query.await_ms});
+        batch.end();
+    }
+    const size_t first = batch.size();
+    // The headers come before the logs. A node that has a block then also has its logs.
     for (const uint64_t block : query.headers) {
         batch.add_header(block);
     }
     jsonrpc::Writer& filter = batch.begin("eth_getLogs");
     filter.begin_object().key("address").data(query.contract);
-    filter.key("fromBlock").quantity(query.first).key("toBlock").quantity(query.last);
+    filter.key("fromBlock").quantity(query.first).key("toBlock");
+    query.last == LATEST ? filter.string("latest") : filter.quantity(query.last);
     filter.key("topics").begin_array().begin_array();
     for (const Hash& topic : query.topics) {
         filter.data(topic);
@@ -401,13 +401,13 @@ Result<LogPage, std::string> NodeClient::logs(const LogQuery& query) {
     TRY(const Responses responses, exchange(batch));
     LogPage out;
     for (size_t i = 0; i < query.headers.size(); ++i) {
-        TRY(const Value block, responses.result(i));
+        TRY(const Value block, responses.result(first + i));
         out.headers.push_back(header_of(block));
     }
     if (std::ranges::any_of(out.headers, [](const auto& header) { return !header; })) {
         return out;
     }
-    TRY(const Value list, responses.result(query.headers.size()));
+    TRY(const Value list, responses.result(first + query.headers.size()));
     for (const Value log : list) {
         out.logs.push_back(log_of(log));
     }

@@ -65,9 +65,13 @@ struct Log {
 struct LogQuery {
     Address contract{};
     uint64_t first = 0;               ///< The first block.
-    uint64_t last = 0;                ///< The last block, inclusive.
+    uint64_t last = 0;                ///< The last block, inclusive, or NodeClient::LATEST.
     std::vector<Hash> topics{};       ///< A log matches if its first topic is one of these.
     std::vector<uint64_t> headers{};  ///< The blocks whose headers are read along with the logs.
+    /// A sent transaction in hexadecimal, or empty. The node first waits up to `await_ms` for its
+    /// block (EIP-7966), unless it rejects the transaction or lacks that method.
+    std::string awaited{};
+    uint32_t await_ms = 0;
 };
 
 /// Logs, and the headers from the same node. There are no logs if the node lacks one of the blocks.
@@ -139,10 +143,6 @@ class NodeClient {
     /// message, or an empty string if the node accepted the transaction or has it in its pool.
     [[nodiscard]] Result<std::vector<std::string>, std::string> send(
         std::span<const std::string> raw_hex);
-    /// Waits until a transaction that was sent is in a block, or `timeout_ms` has passed
-    /// (EIP-7966). Returns at once if the node rejects the transaction or lacks that method.
-    [[nodiscard]] Result<void, std::string> await_block(const std::string& raw_hex,
-                                                        uint32_t timeout_ms);
     /// Returns the receipt of each transaction, or nothing for one that is not in a block yet.
     [[nodiscard]] Result<std::vector<std::optional<Receipt>>, std::string> receipts(
         std::span<const Hash> transactions);

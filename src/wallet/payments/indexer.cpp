@@ -72,10 +72,21 @@ void Indexer::wait() {
         }
     }
     awaited_ = !batches_.empty();
-    if (awaited_ && status_.verified && !status_.behind) {
-        // The next step reports it if the node does not respond.
-        static_cast<void>(node_.await_block(batches_.front().last_raw, AWAIT_MS).has_value());
+}
+
+std::optional<coin::LogPage> Indexer::read_ahead(const std::vector<uint64_t>& blocks) {
+    if (!awaited_ || batches_.empty() || !status_.verified || status_.behind) {
+        return std::nullopt;
     }
+    // After a failure, the separate requests that follow report the cause.
+    auto page = node_.logs({.contract = coin_.contract,
+                            .first = reported_next_,
+                            .last = coin::NodeClient::LATEST,
+                            .topics = coin::event_topics(false),
+                            .headers = blocks,
+                            .awaited = batches_.front().last_raw,
+                            .await_ms = AWAIT_MS});
+    return page ? std::optional(*std::move(page)) : std::nullopt;
 }
 
 Outcome<LedgerChanges> Indexer::step() {
@@ -114,13 +125,16 @@ Outcome<LedgerChanges> Indexer::advance() {
         changes.everyone = true;
     }
     changes.next_block = reported_next_;
-    const auto verified = verify(position, changes);
+    std::optional<EventRange> range;
+    const auto verified = verify(position, changes, range);
     if (!verified) {
         status_.verified = false;
         return Err(verified.error());
     }
     if (*verified && reported_next_ <= status_.head) {
-        TRY(auto range, read_range(reported_next_));
+        if (!range) {
+            TRY(range, read_range(reported_next_));
+        }
         if (range) {
             TRY_VOID(complete_range(*range, position.next));
             TRY(const bool stored, store_events(database_, *range));
@@ -140,7 +154,8 @@ Outcome<LedgerChanges> Indexer::advance() {
     return changes;
 }
 
-Outcome<bool> Indexer::verify(const IndexPosition& position, LedgerChanges& changes) {
+Outcome<bool> Indexer::verify(const IndexPosition& position, LedgerChanges& changes,
+                              std::optional<EventRange>& ahead) {
     // A database of an earlier release has no checkpoint yet.
     const bool unchecked =
         position.next > coin_.first_block &&
@@ -152,7 +167,13 @@ Outcome<bool> Indexer::verify(const IndexPosition& position, LedgerChanges& chan
     std::vector<uint64_t> blocks;
     std::ranges::transform(expected, std::back_inserter(blocks), &Checkpoint::block);
     blocks.push_back(coin::NodeClient::LATEST);
-    TRY(const auto headers, from_node(node_.headers(blocks)));
+    std::optional<coin::LogPage> page = read_ahead(blocks);
+    std::vector<std::optional<coin::BlockHeader>> headers;
+    if (page) {
+        headers = std::move(page->headers);
+    } else {
+        TRY(headers, from_node(node_.headers(blocks)));
+    }
     if (!headers.back()) {
         return Err(node_lacks_block());
     }
@@ -173,6 +194,15 @@ Outcome<bool> Indexer::verify(const IndexPosition& position, LedgerChanges& chan
         }
     }
     missing_block_ = 0;
+    if (page) {
+        // The logs were read after the latest header, so they may include later blocks.
+        const coin::BlockHeader& last = *headers.back();
+        std::erase_if(page->logs, [&](const coin::Log& log) { return log.block > last.number; });
+        ahead = EventRange{.first = reported_next_,
+                           .last = {.block = last.number, .hash = last.hash},
+                           .logs = std::move(page->logs),
+                           .times_ms = {{last.number, last.time_ms}}};
+    }
     return true;
 }
 

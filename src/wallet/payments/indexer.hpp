@@ -29,16 +29,22 @@ class Indexer {
     Indexer(sql::Database& database, coin::NodeClient& node, const Coin& coin, Outbox& outbox)
         : database_(database), node_(node), coin_(coin), outbox_(outbox) {}
 
-    /// Waits until the ledger may have changed: until a node reports the block of a sent
-    /// transaction, or for the polling interval. Returns at once while the index is behind.
+    /// Waits until the ledger may have changed: until a transaction was sent, or for the polling
+    /// interval. Returns at once while the index is behind.
     void wait();
-    /// Indexes the next range of blocks and updates the outbox's status.
+    /// Indexes the next range of blocks and updates the outbox's status. After wait() has found a
+    /// sent transaction, it first waits briefly for that transaction's block.
     [[nodiscard]] Outcome<LedgerChanges> step();
 
   private:
     [[nodiscard]] Outcome<LedgerChanges> advance();
+    /// Waits for the oldest sent batch, and reads the headers of `blocks` and all new logs in the
+    /// same request. Returns nothing if no batch is awaited or the request fails.
+    [[nodiscard]] std::optional<coin::LogPage> read_ahead(const std::vector<uint64_t>& blocks);
     /// Compares the checkpoints with the ledger. Returns false if the index cannot advance now.
-    [[nodiscard]] Outcome<bool> verify(const IndexPosition& position, LedgerChanges& changes);
+    /// Sets `ahead` to the new blocks' logs if they came with the headers.
+    [[nodiscard]] Outcome<bool> verify(const IndexPosition& position, LedgerChanges& changes,
+                                       std::optional<EventRange>& ahead);
     /// Returns true once the ledger has lacked block `wanted` for longer than a node lags behind.
     [[nodiscard]] Outcome<bool> is_shortened(uint64_t wanted);
     /// Rewinds to the latest checkpoint before block `lost` that the ledger still has.
@@ -56,7 +62,7 @@ class Indexer {
     Outbox& outbox_;
     IndexStatus status_;
     std::deque<SentBatch> batches_;
-    bool awaited_ = false;         ///< True if wait() has waited for the first of `batches_`.
+    bool awaited_ = false;         ///< True if the next step waits for the first of `batches_`.
     bool rewound_ = false;         ///< True from a rewind until the index has caught up.
     uint64_t reported_next_ = 0;   ///< The first block whose changes were not reported, or 0.
     uint64_t range_blocks_ = 256;  ///< The number of blocks in the next request for logs.

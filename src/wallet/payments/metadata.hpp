@@ -9,6 +9,8 @@ namespace otento::payments {
 /// The metadata key under which the database schema version is stored. Changes to users also lock
 /// this row, so that they run one at a time.
 inline constexpr const char* SCHEMA_VERSION_KEY = "version";
+/// The metadata key of a random value that every change to users replaces.
+inline constexpr const char* USERS_REVISION_KEY = "users revision";
 /// The metadata key under which the wallet stores the number of the next block to scan for contract
 /// events.
 inline constexpr const char* NEXT_EVENT_BLOCK_KEY = "events";

@@ -29,6 +29,11 @@ constexpr std::string_view INSERT_PAYMENT = R"(
                          nonce, raw, tx, state, failure, block, created_ms)
     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, 'sending', '', 0, $14))";
 
+/// One statement reads both, because the indexer confirms a payment and lowers the balance at once.
+constexpr std::string_view SELECT_FUNDS = R"(
+    SELECT signer, kind, amount FROM payments WHERE state = 'sending' AND signer = $1
+    UNION ALL SELECT $1, 'balance', amount FROM balances WHERE address = $2)";
+
 bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
 }
@@ -106,6 +111,8 @@ using Drafts = std::vector<Draft*>;
 struct Outstanding {
     size_t count = 0;
     uint256 transferred{};
+    uint256
+        indexed_balance{};  ///< The balance in the index, from which `transferred` is still due.
 };
 
 /// Creates the payments of one batch inside the caller's database transaction.
@@ -281,20 +288,21 @@ class PaymentBatch {
         sql::Executions owners;
         for (const Draft* draft : drafts) {
             if (draft->owner != TREASURY_ID && outstanding.try_emplace(draft->owner).second) {
-                owners.push_back({draft->owner});
+                owners.push_back({draft->owner, to_hex0x(accounts_[draft->owner].address)});
             }
         }
-        TRY(const auto pending,
-            database_.run_each(
-                "SELECT signer, kind, amount FROM payments WHERE state = 'sending' AND signer = $1",
-                std::move(owners)));
+        TRY(const auto pending, database_.run_each(SELECT_FUNDS, std::move(owners)));
         for (const std::vector<sql::Row>& rows : pending) {
             for (const sql::Row& row : rows) {
                 Outstanding& sum = outstanding[row.text(0)];
+                const uint256 amount = uint256::parse(row.text(2)).value_or(uint256{});
+                if (row.text(1) == "balance") {
+                    sum.indexed_balance = amount;
+                    continue;
+                }
                 ++sum.count;
                 if (row.text(1) == to_string(Kind::transfer)) {
-                    sum.transferred =
-                        sum.transferred + uint256::parse(row.text(2)).value_or(uint256{});
+                    sum.transferred = sum.transferred + amount;
                 }
             }
         }
@@ -320,7 +328,7 @@ class PaymentBatch {
                                                      sum.count)));
         }
         const bool is_transfer = draft.request().kind == Kind::transfer;
-        const uint256& balance = draft.order->balance;
+        const uint256 balance = draft.order->balance.value_or(sum.indexed_balance);
         const uint256 available = balance - std::min(sum.transferred, balance);
         // Only a current index shows whether the request repeats a payment that a database restore
         // lost. The contract would give a bonus again, and a transfer may have spent its own funds.

@@ -82,7 +82,9 @@ struct Payment {
 struct PaymentOrder {
     const User* caller = nullptr;
     const PaymentRequest* request = nullptr;
-    uint256 balance{};  ///< The caller's current balance on the chain. Only transfers use it.
+    /// The caller's current balance on the chain, which only transfers use. Without it, the balance
+    /// in the index applies, so the index must be current.
+    std::optional<uint256> balance{};
     /// If set, a user's request fails with this error unless it repeats an earlier request.
     std::optional<Error> unavailable{};
     /// True if the ledger may have payments that the database does not know yet.

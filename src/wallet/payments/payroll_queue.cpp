@@ -11,8 +11,9 @@ namespace {
 
 // On SQLite, other payments wait until a transaction ends. A transaction therefore takes no further
 // lines after a time limit, which matters if the treasury key is in a slow device.
-constexpr int64_t LINES_PER_TRANSACTION = 250;
-constexpr size_t LINES_PER_SIGNER_CALL = 25;
+constexpr int64_t LINES_PER_TRANSACTION = 500;
+/// The lines in the first call to the signer. Its duration decides the size of the next call.
+constexpr size_t FIRST_SIGNER_CALL_LINES = 10;
 constexpr uint64_t TRANSACTION_TIME_LIMIT_MS = 100;
 /// The number of pending payments above which the queue waits for the ledger.
 constexpr uint64_t PAYROLL_BACKLOG_MAX = 2'000;
@@ -112,19 +113,24 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
         for (const sql::Row& line : lines) {
             requests.push_back(request_for_line(run, line));
         }
-        const uint64_t deadline_ms = now_ms() + TRANSACTION_TIME_LIMIT_MS;
+        const uint64_t began_ms = now_ms();
+        size_t count = FIRST_SIGNER_CALL_LINES;
         std::vector<AdminOperation> operations;
         do {
             const size_t first = operations.size();
-            const auto part = std::span(requests).subspan(
-                first, std::min(LINES_PER_SIGNER_CALL, requests.size() - first));
+            const auto part =
+                std::span(requests).subspan(first, std::min(count, requests.size() - first));
             TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, part));
             for (size_t i = 0; i < outcomes.size(); ++i) {
                 operations.push_back({.position = static_cast<uint64_t>(lines[first + i].number(0)),
                                       .payment_id = outcomes[i].payment_id,
                                       .failure = outcomes[i].failure});
             }
-        } while (operations.size() < requests.size() && now_ms() < deadline_ms);
+            const uint64_t spent_ms = std::max(now_ms(), began_ms + 1) - began_ms;
+            const uint64_t left_ms =
+                TRANSACTION_TIME_LIMIT_MS - std::min(spent_ms, TRANSACTION_TIME_LIMIT_MS);
+            count = operations.size() * left_ms / spent_ms;
+        } while (operations.size() < requests.size() && count != 0);
         TRY_VOID(store_operations(database, run.text(0), operations));
         return true;
     });

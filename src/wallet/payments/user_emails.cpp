@@ -122,6 +122,7 @@ Outcome<void> index_new_users(sql::Database& database) {
         if (rows.empty()) {
             return {};
         }
+        TRY_VOID(lock_users(database));
         TRY(const auto proven_rows, database.run("SELECT person, email FROM proven_emails"));
         std::map<std::string, std::vector<std::string>> proven;
         for (const sql::Row& row : proven_rows) {

@@ -22,8 +22,7 @@ constexpr std::string_view USERS_BY_TERM = R"(, t.term
     ORDER BY t.term, t.person)";
 
 constexpr std::string_view USERS_BY_NAME = R"(, p.sort_key
-    FROM people p WHERE (p.sort_key, p.id) > ($1, $2) AND p.search_text LIKE $3 ESCAPE '\'
-    ORDER BY p.sort_key, p.id LIMIT $4)";
+    FROM people p WHERE (p.sort_key, p.id) > ($1, $2) ORDER BY p.sort_key, p.id LIMIT $3)";
 
 /// A position in one of the two orders in which users are listed.
 struct UserCursor {
@@ -62,18 +61,6 @@ std::vector<std::string> terms_of(const User& user, bool with_email) {
     return out;
 }
 
-/// Returns a LIKE pattern that matches text containing `form`, using '\' as the escape.
-std::string contains_pattern(std::string_view form) {
-    std::string out = "%";
-    for (const char c : form) {
-        if (c == '%' || c == '_' || c == '\\') {
-            out.push_back('\\');
-        }
-        out.push_back(c);
-    }
-    return out + "%";
-}
-
 /// Returns true if the row at `cursor` belongs to the result. A user with several matching terms
 /// belongs to it only at the first.
 bool is_listed(const User& user, const UserQuery& query, const std::string& form,
@@ -106,16 +93,44 @@ Outcome<UserCursor> parse_user_cursor(const std::string& text) {
         .by_term = text[0] == 't', .key = text.substr(2, dot - 2), .id = text.substr(dot + 1)};
 }
 
+/// Returns up to `limit` rows after `cursor`. Each has USER_COLUMNS and the key of its position.
+Outcome<std::vector<sql::Row>> read_user_rows(sql::Database& database, UserTextCache& cache,
+                                              const std::string& form, const UserCursor& cursor,
+                                              int64_t limit) {
+    if (cursor.by_term) {
+        // The letter g sorts after every hexadecimal digit.
+        TRY(auto rows, database.run(select_users(USERS_BY_TERM),
+                                    {cursor.key, cursor.id, term_key(form) + "g", limit}));
+        return rows;
+    }
+    if (form.empty()) {
+        TRY(auto rows, database.run(select_users(USERS_BY_NAME), {cursor.key, cursor.id, limit}));
+        return rows;
+    }
+    TRY(const auto matches, cache.find(database, form, {.sort_key = cursor.key, .id = cursor.id},
+                                       static_cast<size_t>(limit)));
+    sql::Executions keys;
+    for (const UserPosition& match : matches) {
+        keys.push_back({match.sort_key, match.id});
+    }
+    TRY(auto found,
+        database.run_each(select_users(", $1 FROM people p WHERE p.id = $2"), std::move(keys)));
+    std::vector<sql::Row> out;
+    for (std::vector<sql::Row>& rows : found) {
+        std::ranges::move(rows, std::back_inserter(out));
+    }
+    return out;
+}
+
 Outcome<UserPage> read_user_page(sql::Database& database, const UserQuery& query,
                                  const std::string& form, UserCursor cursor) {
-    const std::string statement = select_users(cursor.by_term ? USERS_BY_TERM : USERS_BY_NAME);
-    // The letter g sorts after every hexadecimal digit.
-    const std::string filter = cursor.by_term ? term_key(form) + "g" : contains_pattern(form);
+    UserTextCache own_cache;
+    UserTextCache& cache = query.cache == nullptr ? own_cache : *query.cache;
     const int64_t batch = std::max<int64_t>(query.limit + 2, 32);
     UserPage out;
     std::string last_listed;
     while (true) {
-        TRY(const auto rows, database.run(statement, {cursor.key, cursor.id, filter, batch}));
+        TRY(const auto rows, read_user_rows(database, cache, form, cursor, batch));
         for (const sql::Row& row : rows) {
             User user = user_from_row(row);
             cursor.key = row.text(USER_COLUMN_COUNT);

@@ -1,6 +1,7 @@
 // Lists and searches users page by page, and maintains the search index.
 #pragma once
 
+#include <wallet/payments/user_text_cache.hpp>
 #include <wallet/payments/users.hpp>
 
 namespace otento::payments {
@@ -13,6 +14,8 @@ struct UserQuery {
     int64_t limit = 20;         ///< The maximum number of users on the page. It must be positive.
     std::string after{};        ///< The value of `next` from the previous page, or empty.
     std::string excluded_id{};  ///< The ID of a user to leave out, or empty.
+    /// Speeds up searches that match no prefix. It may be null.
+    UserTextCache* cache = nullptr;
 };
 
 struct UserPage {
@@ -22,7 +25,7 @@ struct UserPage {
 
 /// Returns users of whose name or email address a word starts with the text, sorted by that word.
 /// If there are none, it returns users whose name or address contains the text, sorted by name;
-/// only this second search reads the entries of all users. Texts are compared in search_form().
+/// only this second search scans the texts of all users. Texts are compared in search_form().
 /// The treasury account and merged duplicates are never returned.
 [[nodiscard]] Outcome<UserPage> list_users(sql::Database& database, const UserQuery& query);
 

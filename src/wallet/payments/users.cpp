@@ -111,7 +111,7 @@ Outcome<User> insert_user(sql::Database& database, const UserProfile& profile,
 Outcome<void> lock_users(sql::Database& database) {
     TRY_VOID(database.run("UPDATE marks SET value = value WHERE name = $1",
                           {std::string(SCHEMA_VERSION_KEY)}));
-    return {};
+    return write_metadata(database, USERS_REVISION_KEY, new_id());
 }
 
 Outcome<std::optional<User>> find_user(sql::Database& database, const std::string& id) {

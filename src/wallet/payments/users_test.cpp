@@ -69,7 +69,7 @@ class UsersTest : public ::testing::Test {
     /// Returns the names of all matching users, read in pages of two.
     std::multiset<std::string> found(const std::string& text, bool for_admin = false) {
         std::multiset<std::string> out;
-        UserQuery query{.text = text, .include_disabled = for_admin, .limit = 2};
+        UserQuery query{.text = text, .include_disabled = for_admin, .limit = 2, .cache = &texts};
         do {
             const UserPage page = list_users(*database, query).value();
             for (const User& user : page.users) {
@@ -79,6 +79,7 @@ class UsersTest : public ::testing::Test {
         } while (!query.after.empty());
         return out;
     }
+    UserTextCache texts;
     int64_t number(std::string_view query) { return database->run(query).value()[0].number(0); }
 
     using Names = std::multiset<std::string>;

@@ -11,6 +11,8 @@
 // a payment waits for half of it on average.
 import { readFileSync, readdirSync } from 'node:fs';
 import { Agent, request } from 'node:http';
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
 import { parseOptions, sleep, until } from '../../e2e/lib.mjs';
 import { Wallet, logInAs } from '../../e2e/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
@@ -56,7 +58,8 @@ function processorTimes() {
 
 /** Sends payments at `perSecond` until `finished(count)`. With `retry`, a rejected payment is repeated after its Retry-After. */
 async function offerPayments(payers, perSecond, finished, retry = true) {
-    const [times, rejections, under] = [[], [], []];
+    const [times, under] = [[], []];
+    let rejections = 0;
     const pay = async (i, due) => {
         const [key, body] = [`payment ${keys++}`, { to: payers[(i + 1) % payers.length].id, amount: '0.01' }];
         for (;;) {
@@ -64,7 +67,7 @@ async function offerPayments(payers, perSecond, finished, retry = true) {
             if (status === 200 && text.includes('"state":"done"')) return times.push(performance.now() - due);
             if (status === 202) continue;
             if (!retryAfter) throw new Error(`a payment failed: ${text}`);
-            rejections.push(performance.now() - due);
+            rejections++;
             if (!retry) return 0;
             await sleep(1000 * retryAfter);
         }
@@ -135,7 +138,7 @@ async function measureHistory(admin, payer, receiver) {
     await wallet.serve();
     const payment = { to: receiver.id, amount: '0.01', message: 'Thanks' };
     const reads = ['/api/me', '/api/history', '/api/feed', '/api/status', '/api/users?find=Payer', '/api/users?find=nomatch'].map((path) => [payer, path]);
-    for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit?limit=500'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
+    for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit?limit=100'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
         const times = [];
         for (let i = 0; i < 31; i++) {
             await sleep(body ? 60 : 10);
@@ -169,9 +172,16 @@ try {
 
     if (options.pages) await measurePages(payers);
     if (options.overload) {
+        // This thread is too busy to time a response, so another one sends some more payments.
+        const probe = new Worker(new URL('rejection-probe.mjs', import.meta.url),
+            { workerData: { hostname, port, cookie: payers[0].cookie, csrf: payers[0].csrf, to: payers[1].id } });
+        await once(probe, 'message');
         const { rejections, summary: accepted } = await offerPayments(payers, options.overload, (count) => count >= options.overload * options.seconds, false);
         tell(`${options.overload} payments per second offered`, accepted);
-        tell(`${rejections.length} of them rejected with Retry-After`, rejections.length ? latencies(rejections) : '');
+        probe.postMessage('stop');
+        const [probed] = await once(probe, 'message');
+        await probe.terminate();
+        tell(`${rejections} of them rejected with Retry-After`, probed.length ? `${latencies(probed)} (sample of ${probed.length})` : '');
     }
     if (options.payroll) {
         let paid = false;

@@ -1,0 +1,43 @@
+// Keeps the names and addresses of all users in memory, for searches that no index can answer.
+#pragma once
+
+#include <common/base/inbox.hpp>
+#include <wallet/payments/error.hpp>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace otento::payments {
+
+/// A user's position in the order by name.
+struct UserPosition {
+    std::string sort_key{};
+    std::string id{};
+};
+
+/// Finds users by any part of their search text. It reads the texts again after a change to users
+/// by any wallet instance. Thread-safe.
+class UserTextCache {
+  public:
+    /// Returns up to `limit` users after `after` whose search text contains `form`, in order.
+    [[nodiscard]] Outcome<std::vector<UserPosition>> find(sql::Database& database,
+                                                          std::string_view form,
+                                                          const UserPosition& after, size_t limit);
+
+  private:
+    struct Entry {
+        UserPosition position{};
+        size_t end = 0;  ///< The offset in `texts` after this user's text and its separator.
+    };
+    struct Snapshot {
+        std::string revision{};
+        std::vector<Entry> entries{};
+        std::string texts{};
+    };
+    [[nodiscard]] Outcome<std::shared_ptr<const Snapshot>> current(sql::Database& database);
+
+    Guarded<std::shared_ptr<const Snapshot>> snapshot_;
+};
+
+}  // namespace otento::payments
