@@ -20,6 +20,7 @@ pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 if(NOT OTENTO_DRAFT)  # Of the wallet and the console.
   pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
   pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
+  find_library(CCTZ_LIBRARY cctz REQUIRED)
   find_package(SQLite3 REQUIRED)
   find_package(PostgreSQL REQUIRED)
   pkg_check_modules(mozjs REQUIRED IMPORTED_TARGET mozjs-102)

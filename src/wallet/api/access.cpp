@@ -28,7 +28,7 @@ std::string_view required_scope(const Route& route) {
            : route.method == "GET"                 ? "read"
            : route.path == "/api/payments"         ? "pay"
            : route.path == "/api/bonuses"          ? "bonus"
-                                                   : "";
+                                                   : route.scope;
 }
 
 /// Returns the role that a user's groups give, or nothing if groups do not decide.

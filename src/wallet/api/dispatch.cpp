@@ -3,6 +3,7 @@
 #include <common/jsonrpc/response.hpp>
 #include <common/net/page.hpp>
 #include <wallet/api/access.hpp>
+#include <wallet/api/features.hpp>
 #include <wallet/api/login.hpp>
 #include <wallet/api/openapi.hpp>
 #include <wallet/coin/artifact.hpp>
@@ -55,7 +56,7 @@ Outcome<void> read_query(const Route& route, Request& request) {
         rest.remove_prefix(std::min(rest.size(), pair.size() + 1));
         const size_t equals = std::min(pair.find('='), pair.size());
         const std::string name = url_decode(pair.substr(0, equals));
-        if (field_of(route, name) == nullptr) {
+        if (field_of(route, name) == nullptr && name != LANGUAGE_PARAMETER) {
             return Err(unknown_field(name));
         }
         request.values[name] = url_decode(pair.substr(std::min(pair.size(), equals + 1)));
@@ -170,10 +171,11 @@ void serve_route(const Route& route, const net::HttpRequest& http, Context& cont
 /// thread, because the few HTTP threads must stay free for all other requests.
 void start_route(const Route& route, const net::HttpRequest& http, Context& context,
                  const net::HttpRespond& respond) {
-    TaskPool* const pool = std::ranges::count(LEDGER_READ_PATHS, route.path) != 0
-                               ? &context.access.ledger_reads
-                           : has_provider_token(context, http) ? &context.access.provider_requests
-                                                               : nullptr;
+    TaskPool* const pool =
+        route.reads_ledger || std::ranges::count(LEDGER_READ_PATHS, route.path) != 0
+            ? &context.access.ledger_reads
+        : has_provider_token(context, http) ? &context.access.provider_requests
+                                            : nullptr;
     if (pool == nullptr) {
         serve_route(route, http, context, respond);
     } else if (!pool->try_post([&route, http, &context, respond] {
@@ -194,6 +196,11 @@ void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRes
     }
     if (handle_login_route(context, http, respond)) {
         return;
+    }
+    for (const Feature& feature : features()) {
+        if (feature.serve != nullptr && feature.serve(context, http, respond)) {
+            return;
+        }
     }
     const auto has_path = [&](const Route& route) { return route.path == path; };
     const auto all = routes();

@@ -1,6 +1,6 @@
 #include <wallet/api/errors.hpp>
 
-#include <wallet/api/routes.hpp>
+#include <wallet/api/features.hpp>
 
 #include <algorithm>
 
@@ -58,15 +58,23 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
 }  // namespace
 
 std::span<const ErrorStatus> error_statuses() noexcept {
-    return ERROR_STATUSES;
+    static const std::vector<ErrorStatus> ALL = [] {
+        std::vector<ErrorStatus> out(std::begin(ERROR_STATUSES), std::end(ERROR_STATUSES));
+        for (const Feature& feature : features()) {
+            out.insert(out.end(), feature.errors.begin(), feature.errors.end());
+        }
+        return out;
+    }();
+    return ALL;
 }
 
 net::HttpResponse error_response(const payments::Error& error) {
     jsonrpc::Writer out;
     out.begin_object().key("error").string(error.text).key("code").string(error.code.name);
     net::HttpResponse response = json(out.end_object().take());
-    const auto found = std::ranges::find(ERROR_STATUSES, error.code, &ErrorStatus::code);
-    response.status = found == std::end(ERROR_STATUSES) ? 500 : found->status;
+    const auto all = error_statuses();
+    const auto found = std::ranges::find(all, error.code, &ErrorStatus::code);
+    response.status = found == all.end() ? 500 : found->status;
     if (response.status == 429 || response.status == 503) {
         response.headers.emplace_back("Retry-After", "1");
     }

@@ -2,6 +2,7 @@
 #include <wallet/api/jobs.hpp>
 
 #include <wallet/api/balances.hpp>
+#include <wallet/api/features.hpp>
 #include <wallet/api/uploads.hpp>
 #include <wallet/api/user_jobs.hpp>
 
@@ -13,6 +14,9 @@ std::vector<Job> background_jobs() {
         {.name = "account recovery", .interval_ms = 1'000, .run = recover_accounts},
         {.name = "payroll", .interval_ms = 100, .run = run_payroll_job}};
     add_user_jobs(out);
+    for (const Feature& feature : features()) {
+        out.insert(out.end(), feature.jobs.begin(), feature.jobs.end());
+    }
     return out;
 }
 

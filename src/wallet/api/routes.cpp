@@ -1,5 +1,8 @@
 #include <wallet/api/routes.hpp>
 
+#include <wallet/api/features.hpp>
+#include <wallet/api/login.hpp>
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -71,6 +74,18 @@ std::string Request::header(std::string_view name) const {
     return found == http.own_headers.end() ? std::string() : found->second;
 }
 
+payments::Language Request::language() const {
+    return requested_language(http);
+}
+
+payments::Language requested_language(const net::HttpRequest& http) {
+    std::string code = query_value(http.target, LANGUAGE_PARAMETER);
+    for (const auto& [name, value] : http.own_headers) {
+        code = code.empty() && name == LANGUAGE_PARAMETER ? value : code;
+    }
+    return payments::language_from(code).value_or(payments::Language::en);
+}
+
 payments::AdminContext Request::admin_context() const {
     return {.database = database,
             .signer = context.signer(),
@@ -95,6 +110,10 @@ std::span<const Route> routes() {
         add_token_routes(out);
         add_status_routes(out);
         add_chat_routes(out);
+        add_company_routes(out);
+        for (const Feature& feature : features()) {
+            out.insert(out.end(), feature.routes.begin(), feature.routes.end());
+        }
         add_aliases(out);
         return out;
     }();

@@ -5,6 +5,7 @@
 #include <wallet/api/context.hpp>
 #include <wallet/api/errors.hpp>
 #include <wallet/payments/admin_context.hpp>
+#include <wallet/payments/language.hpp>
 #include <wallet/payments/sessions.hpp>
 
 #include <map>
@@ -57,6 +58,7 @@ struct Request {
     /// Returns the value of a request header, or an empty string if it was not sent. `name` must be
     /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
+    [[nodiscard]] payments::Language language() const;
     /// Returns the context for an administrator operation by the caller.
     [[nodiscard]] payments::AdminContext admin_context() const;
 };
@@ -85,6 +87,10 @@ struct Route {
     std::string_view alias_of{};
     /// False if the route grants access, so that an API token could use it to exceed its scopes.
     bool accepts_api_tokens = true;
+    /// The scope that lets an API token use a POST route outside /api/admin/. Empty means none.
+    std::string_view scope{};
+    /// True if the handler waits for a node, so that it must not run on an HTTP thread.
+    bool reads_ledger = false;
 };
 /// Returns all routes of the API: the standard ones, followed by their deprecated aliases.
 [[nodiscard]] std::span<const Route> routes();
@@ -103,6 +109,12 @@ void add_csv_routes(std::vector<Route>& out);
 void add_token_routes(std::vector<Route>& out);
 void add_status_routes(std::vector<Route>& out);
 void add_chat_routes(std::vector<Route>& out);
+void add_company_routes(std::vector<Route>& out);
+
+/// The query parameter that every GET route accepts, and the header after its prefix "Otento-".
+inline constexpr std::string_view LANGUAGE_PARAMETER = "language";
+/// Returns the language in which a client wants errors and exports. The default is English.
+[[nodiscard]] payments::Language requested_language(const net::HttpRequest& http);
 
 /// The description of a field that holds an amount of coins.
 inline constexpr std::string_view AMOUNT_FIELD =
@@ -122,6 +134,8 @@ inline constexpr std::string_view USER_PAGE_RESPONSE =
 [[nodiscard]] net::HttpResponse json(std::string body);
 /// Writes a user as a JSON object.
 void write_user(jsonrpc::Writer& out, const payments::User& user);
+/// Writes a user as colleagues see them, which is without an unverified email address.
+void write_colleague(jsonrpc::Writer& out, const payments::User& user);
 /// Responds with the page of users that the fields `find`, `limit` and `after` select. Only the
 /// list for administrators has disabled users and unverified addresses.
 [[nodiscard]] HandlerResult respond_with_users(Request& request, bool for_admin);

@@ -7,6 +7,7 @@
 #include <wallet/coin/coin.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/money/amount.hpp>
+#include <wallet/payments/images.hpp>
 #include <wallet/payments/user_search.hpp>
 
 #include <fmt/format.h>
@@ -59,6 +60,9 @@ void write_user_fields(jsonrpc::Writer& out, const payments::User& user) {
     out.key("active").boolean(user.active);
     out.key("address").data(user.address);
     out.key("mergedInto").string(user.merged_into);
+    out.key("department").string(user.department);
+    out.key("reading").string(user.reading);
+    out.key("picture").string(payments::image_url(user.picture));
 }
 
 /// Returns a user as colleagues see them. An unverified address could attract their payments.
@@ -150,6 +154,10 @@ void write_user(jsonrpc::Writer& out, const payments::User& user) {
     out.begin_object();
     write_user_fields(out, user);
     out.end_object();
+}
+
+void write_colleague(jsonrpc::Writer& out, const payments::User& user) {
+    write_user(out, without_unverified_email(user));
 }
 
 HandlerResult respond_with_users(Request& request, bool for_admin) {

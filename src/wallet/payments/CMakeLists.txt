@@ -26,12 +26,13 @@ std::span<const otento::payments::Migration> otento::payments::migrations() noex
 
 otento_module(payments
   DEPS coin custody jwt money sql table
-  LIBS fmt::fmt PkgConfig::utf8proc
+  LIBS fmt::fmt PkgConfig::utf8proc ${CCTZ_LIBRARY}
   SOURCES admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
     reconciliation.cpp recovery.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
     contract_calls.cpp index_store.cpp indexer.cpp payment_creation.cpp repair.cpp sender.cpp
     chat_replies.cpp employees.cpp logins.cpp merged_history.cpp merges.cpp
     user_changes.cpp user_emails.cpp user_search.cpp user_text.cpp user_text_cache.cpp
+    company.cpp events.cpp images.cpp
     admin_operations.cpp approval_limit.cpp payroll.cpp payroll_batch.cpp payroll_file.cpp payroll_queue.cpp
     payroll_recovery.cpp proofs.cpp proposals.cpp
   TESTS approvals_test.cpp engine_test.cpp payments_test.cpp payroll_test.cpp users_test.cpp)

@@ -64,7 +64,11 @@ User user_from_row(const sql::Row& row) {
             .address = fixed_from_hex<20>(row.text(5)).value_or(Address{}),
             .email_trusted = row.number(6) != 0,
             .merged_into = row.text(7),
-            .chat_link_count = row.number(8)};
+            .chat_link_count = row.number(8),
+            .department = row.text(9),
+            .reading = row.text(10),
+            .picture = row.text(11),
+            .language = language_from(row.text(12))};
 }
 
 std::string select_users(std::string_view rest) {

@@ -3,6 +3,7 @@
 
 #include <wallet/custody/signer.hpp>
 #include <wallet/payments/error.hpp>
+#include <wallet/payments/language.hpp>
 
 #include <optional>
 #include <vector>
@@ -30,13 +31,17 @@ struct User {
     /// If this account is a merged duplicate, the ID of the account that was kept. Otherwise empty.
     std::string merged_into{};
     int64_t chat_link_count = 0;  ///< The number of chat link codes that the user has used.
+    std::string department{};
+    std::string reading{};               ///< The pronunciation of the name, such as its kana.
+    std::string picture{};               ///< The hash of the user's picture (images.hpp), or empty.
+    std::optional<Language> language{};  ///< Empty if the company's default applies.
 };
 
 /// The columns that user_from_row() reads, for a query that names the table `people` as `p`.
 inline constexpr std::string_view USER_COLUMNS =
     "p.id, p.name, p.email, p.role, p.active, p.address, p.email_trusted, p.merged_into, "
-    "p.chat_link_count";
-inline constexpr size_t USER_COLUMN_COUNT = 9;
+    "p.chat_link_count, p.department, p.reading, p.picture, p.language";
+inline constexpr size_t USER_COLUMN_COUNT = 13;
 /// Reads a user from a row that starts with USER_COLUMNS.
 [[nodiscard]] User user_from_row(const sql::Row& row);
 /// Returns an SQL query that selects USER_COLUMNS, followed by the text `rest`.

@@ -6,9 +6,14 @@
 #include <wallet/api/server.hpp>
 #include <wallet/custody/device_key.hpp>
 #include <wallet/custody/signer_socket.hpp>
+#include <wallet/directory/feature.hpp>
 #include <wallet/money/amount.hpp>
+#include <wallet/notify/feature.hpp>
 #include <wallet/payments/schema.hpp>
+#include <wallet/shop/feature.hpp>
+#include <wallet/social/feature.hpp>
 #include <wallet/sql/postgres.hpp>
+#include <wallet/treasury/feature.hpp>
 #include <wallet/wallet_service/signer_process.hpp>
 
 #include <fmt/core.h>
@@ -123,6 +128,8 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .provider = std::move(provider),
                                  .access = options.access};
     raise_file_limit();  // Each open page holds a connection.
+    api::install_features({social::feature(), treasury::feature(), shop::feature(),
+                           directory::feature(), notify::feature()});
     TRY(const auto server, api::Server::open(options.listen, settings));
     environment.print(fmt::format("the wallet is listening on http://{}", options.listen));
     const auto should_stop = [&] {

@@ -1,0 +1,4 @@
+otento_module(notify
+  DEPS api
+  LIBS fmt::fmt
+  SOURCES feature.cpp)

@@ -1,0 +1,4 @@
+otento_module(shop
+  DEPS api
+  LIBS fmt::fmt
+  SOURCES feature.cpp)

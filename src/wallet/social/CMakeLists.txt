@@ -1,0 +1,4 @@
+otento_module(social
+  DEPS api
+  LIBS fmt::fmt
+  SOURCES feature.cpp)

@@ -1,0 +1,4 @@
+otento_module(treasury
+  DEPS api
+  LIBS fmt::fmt
+  SOURCES feature.cpp)
