@@ -1,7 +1,10 @@
-// Feeds arbitrary bytes to the wallet's parsers of chat commands, names and email addresses.
+// Feeds arbitrary bytes to the wallet's parsers of chat commands, names, email addresses and
+// messages.
 #include <common/base/assert.hpp>
 #include <wallet/api/slack_text.hpp>
 #include <wallet/payments/user_text.hpp>
+#include <wallet/translation/catalog.hpp>
+#include <wallet/translation/responses.hpp>
 
 #include <cstdint>
 
@@ -14,5 +17,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     ASSERT(payments::normalize_email(email) == email);
     const std::string form = payments::search_form(text);
     ASSERT(payments::valid_prefix(form, form.size()) == form);
+    static_cast<void>(translation::japanese_response(text));
+    if (payments::valid_prefix(text, size).size() == size) {
+        const std::string japanese = translation::to_japanese(text);
+        ASSERT(payments::valid_prefix(japanese, japanese.size()) == japanese);
+    }
     return 0;
 }

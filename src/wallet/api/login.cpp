@@ -4,6 +4,7 @@
 #include <common/jwt/sign.hpp>
 #include <wallet/api/access.hpp>
 #include <wallet/api/errors.hpp>
+#include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
 
@@ -21,10 +22,12 @@ net::HttpResponse redirect(std::string to) {
             .headers = {{"Location", std::move(to)}, {"Cache-Control", "no-store"}}};
 }
 
-net::HttpResponse plain_text(unsigned status, std::string text) {
+/// Returns a page with a message in both languages, because the user's language is not known yet.
+net::HttpResponse plain_text(unsigned status, const std::string& text) {
+    const std::string japanese = translation::to_japanese(text);
     return {.status = status,
             .content_type = "text/plain; charset=utf-8",
-            .body = std::move(text) + "\n",
+            .body = text + "\n" + (japanese == text ? "" : "\n" + japanese + "\n"),
             .headers = {{"Cache-Control", "no-store"}, {"X-Content-Type-Options", "nosniff"}}};
 }
 

@@ -4,7 +4,9 @@
 #include <wallet/api/dispatch.hpp>
 #include <wallet/api/errors.hpp>
 #include <wallet/api/payment_engine.hpp>
+#include <wallet/api/routes.hpp>
 #include <wallet/payments/schema.hpp>
+#include <wallet/translation/responses.hpp>
 
 #include <fmt/format.h>
 
@@ -69,6 +71,19 @@ class HttpWalletServer final : public Server {
 
   private:
     void handle(const net::HttpRequest& http, const net::HttpRespond& respond) {
+        if (requested_language(http) == payments::Language::en) {
+            admit(http, respond);
+            return;
+        }
+        admit(http, [respond](net::HttpResponse response) {
+            if (response.content_type == "application/json") {
+                response.body = translation::japanese_response(response.body);
+            }
+            respond(std::move(response));
+        });
+    }
+
+    void admit(const net::HttpRequest& http, const net::HttpRespond& respond) {
         if (http.method == "POST" &&
             (http.target == "/api/payments" || http.target == "/api/bonuses")) {
             if (const auto capacity = context_.intake.check_capacity(); !capacity) {

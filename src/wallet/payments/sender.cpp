@@ -16,7 +16,7 @@ constexpr uint64_t CHECK_AFTER_MS = 1'000;
 constexpr uint64_t INDEX_WAIT_MS = 200;
 /// The weight that one account may have in a node's pool, and that one step sends for it.
 constexpr size_t WINDOW_WEIGHT = 1'000;
-constexpr size_t STEP_WEIGHT = 250;
+constexpr size_t STEP_WEIGHT = 500;
 constexpr size_t GRANT_WEIGHT = 25;
 /// The most payments that one step sends, and the most that it checks.
 constexpr size_t STEP_PAYMENTS_MAX = 1'000;
