@@ -30,7 +30,7 @@ constexpr size_t PREPARED_MAX = 512;
 /// none. A prepared statement keeps its plan until the table is analyzed again, so a sequential
 /// scan that was chosen for a small table would be used long after the table has grown. The same
 /// holds for joins that read a whole index. Every query is written for index lookups in nested
-/// loops, so its values cannot improve its plan.
+/// loops.
 constexpr const char* SESSION_SETTINGS = R"(
     SELECT set_config(name, '120000', false) FROM pg_settings
     WHERE name IN ('statement_timeout', 'idle_in_transaction_session_timeout') AND setting = '0';
@@ -38,7 +38,6 @@ constexpr const char* SESSION_SETTINGS = R"(
     SET enable_hashjoin = off;
     SET enable_mergejoin = off;
     SET enable_bitmapscan = off;
-    SET plan_cache_mode = force_generic_plan;
     SET jit = off)";
 
 /// The values of a statement in the form that libpq takes.
