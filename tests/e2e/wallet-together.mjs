@@ -115,11 +115,21 @@ async function lastAdministrator({ aoi, genki, hikari }) {
         'one administrator remains when two demote each other');
 }
 
+async function statementTimeout() {
+    // A column's default shows a setting of the session that inserts the row.
+    await wallet.sql("ALTER TABLE sessions ADD COLUMN timeout TEXT DEFAULT current_setting('statement_timeout')");
+    await wallet.person('Emi');
+    const [[timeout]] = await wallet.sql('SELECT timeout FROM sessions ORDER BY expires_ms DESC LIMIT 1');
+    await wallet.sql('ALTER TABLE sessions DROP COLUMN timeout');
+    check(timeout === '2min', `the wallet's statements time out after ${timeout}`);
+}
+
 /** The behaviour that each case checks, by the function name that --only takes. */
 const BEHAVIOURS = {
     firstStart: 'two wallets that start on an empty database create one coin',
     payroll: 'a payroll that two administrators send is paid once',
     proposal: 'a proposal that two administrators approve is executed once',
+    statementTimeout: 'a statement cannot wait without a limit',
     person: 'concurrent changes to one user are both kept',
     lastAdministrator: 'two administrators cannot both demote each other',
 };
@@ -133,7 +143,7 @@ await suite('two wallets on one PostgreSQL database', async () => {
     const [aoi, genki, hikari, emi] =
         await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
     for (const { id } of [genki, hikari]) await aoi.post('/api/admin/person', { person: id, role: 'admin' });
-    const cases = [firstStart, payroll, proposal, person, lastAdministrator].filter(({ name }) => !options.only
+    const cases = [firstStart, payroll, proposal, statementTimeout, person, lastAdministrator].filter(({ name }) => !options.only
         || name === options.only);
     check(cases.length > 0, `there is a case ${options.only}`);
     for (const one of cases) {
