@@ -1,6 +1,7 @@
 #include <wallet/payments/history.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/payments/events.hpp>
 
 #include <fmt/format.h>
 
@@ -19,15 +20,31 @@ constexpr std::string_view SELECT_PAGE = R"(
           AND block >= $6 AND block <= $3 AND (block < $3 OR position < $4)
         ORDER BY block DESC, position DESC LIMIT $5) page)";
 
-/// Adds names and messages to the entries of one or more pages.
+/// Adds names, messages and posts to the entries of one or more pages.
 constexpr std::string_view SELECT_ENTRIES = R"(
     SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount, e.category, p.note,
-           e.at_ms, e.receiver, s.id, r.id, p.id, e.tx
+           e.at_ms, e.receiver, s.id, r.id, p.id, e.tx, s.picture, r.picture,
+           s.email, s.email_trusted, r.email, r.email_trusted, l.post, m.outcome, v.state
     FROM (SELECT * FROM ({}) pages ORDER BY block DESC, position DESC LIMIT $5) e
     LEFT JOIN people s ON s.address = e.sender
     LEFT JOIN people r ON r.address = e.receiver
     LEFT JOIN payments p ON p.tx = e.tx
+    LEFT JOIN post_payments l ON l.payment = p.id
+    LEFT JOIN post_moderation m ON m.post = coalesce(l.post, substr(e.tx, 3, 32))
+    LEFT JOIN reversals v ON v.tx = e.tx
     ORDER BY e.block DESC, e.position DESC)";
+
+/// Selects a row if the transaction in the placeholder is a bonus of a hidden post.
+constexpr std::string_view SELECT_HIDDEN = R"(
+    SELECT 1 FROM post_moderation m WHERE m.outcome = 'hidden' AND m.post = coalesce(
+        (SELECT CASE WHEN l.emoji = '' THEN l.post END
+         FROM payments p JOIN post_payments l ON l.payment = p.id WHERE p.tx = {0}),
+        substr({0}, 3, 32)))";
+
+/// Selects the block of an address's 1,000th entry of a type, counted backward from a block.
+constexpr std::string_view SELECT_THOUSANDTH = R"(
+    SELECT block FROM entries WHERE {} = $1 AND {} = $2 AND block <= $3
+    ORDER BY block DESC LIMIT 1 OFFSET 1000)";
 
 /// The position of a contract event in the chain, used for paging. The default value sorts after
 /// every event.
@@ -63,7 +80,13 @@ Outcome<int64_t> first_block_at(sql::Database& database, int64_t time_ms) {
 
 Entry entry_of(const sql::Row& row, const std::string& own_address) {
     static const std::string NOBODY = to_hex0x(Address{});
+    const auto name_in = [&](size_t name, size_t email) {
+        return colleague_name({.name = row.text(name),
+                               .email = row.text(email),
+                               .email_trusted = row.number(email + 1) != 0});
+    };
     const bool burn = row.text(10) == NOBODY;
+    const bool is_post = row.text(2) == "bonus" && row.text(7) != REACTION_CATEGORY;
     return {.cursor = fmt::format("{}.{}", row.number(0), row.number(1)),
             .kind = row.text(2),
             .type = burn                    ? "burn"
@@ -71,20 +94,23 @@ Entry entry_of(const sql::Row& row, const std::string& own_address) {
                                             : row.text(2),
             .payment_id = row.text(13),
             .transaction = row.text(14),
-            .from = {.id = row.text(11), .address = row.text(5)},
-            .to = {.id = row.text(12), .address = row.text(10)},
-            .sender = row.text(3),
-            .receiver = burn ? "Treasury" : row.text(4),
+            .from = {.id = row.text(11), .address = row.text(5), .picture = row.text(15)},
+            .to = {.id = row.text(12), .address = row.text(10), .picture = row.text(16)},
+            .sender = name_in(3, 17),
+            .receiver = burn ? "Treasury" : name_in(4, 19),
             .outgoing = row.text(5) == own_address,
             .amount = uint256::parse(row.text(6)).value_or(uint256{}),
             .category = row.text(7),
             .note = row.text(8),
-            .at_ms = static_cast<uint64_t>(row.number(9))};
+            .at_ms = static_cast<uint64_t>(row.number(9)),
+            .post = is_post && row.text(21).empty() ? post_id_of(row.text(14)) : row.text(21),
+            .hidden = is_post && row.text(22) == "hidden",
+            .reversed = row.text(23) == "done"};
 }
 
-Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_view statement,
-                                           const HistoryFilter& filter, int64_t limit,
-                                           const std::string& address) {
+/// Returns the values $1 to $6 of SELECT_PAGE.
+Outcome<std::vector<sql::Value>> page_values(sql::Database& database, const HistoryFilter& filter,
+                                             int64_t limit) {
     TRY(Cursor before, read_cursor(filter.before));
     const auto from_ms = static_cast<int64_t>(std::min<uint64_t>(filter.from_ms, INT64_MAX));
     const auto to_ms = static_cast<int64_t>(std::min<uint64_t>(filter.to_ms, INT64_MAX));
@@ -98,15 +124,74 @@ Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_
         before =
             end_block < before.block ? Cursor{.block = end_block, .position = INT64_MAX} : before;
     }
-    std::vector<sql::Value> values{from_ms,         to_ms, before.block,
+    return std::vector<sql::Value>{from_ms,         to_ms, before.block,
                                    before.position, limit, first_block};
-    if (!address.empty()) {
-        values.emplace_back(address);
+}
+
+/// The entries of one type that a user sent, or those that the user received.
+struct HistoryPart {
+    EntryType type;
+    std::string_view own_column;
+    std::string_view other_column;
+};
+constexpr HistoryPart HISTORY_PARTS[] = {
+    {EntryType::transfer, "sender", "receiver"}, {EntryType::transfer, "receiver", "sender"},
+    {EntryType::bonus, "sender", "receiver"},    {EntryType::bonus, "receiver", "sender"},
+    {EntryType::mint, "receiver", "sender"},     {EntryType::burn, "sender", "receiver"}};
+
+/// Returns the condition for a part's entries between the user, who is $7 in `values`, and the
+/// counterpart, who is $8. It uses the index of the party who has fewer recent entries.
+Outcome<std::string> counterpart_condition(sql::Database& database, const HistoryPart& part,
+                                           const std::vector<sql::Value>& values) {
+    const auto thousandth = [&](std::string_view column,
+                                const sql::Value& address) -> Outcome<int64_t> {
+        TRY(const auto rows, database.run(fmt::format(SELECT_THOUSANDTH, column, ENTRY_TYPE),
+                                          {address, static_cast<int64_t>(part.type), values[2]}));
+        return rows.empty() ? -1 : rows[0].number(0);
+    };
+    TRY(const int64_t own, thousandth(part.own_column, values[6]));
+    TRY(const int64_t other, thousandth(part.other_column, values[7]));
+    // Appending an empty string keeps the database from using the index on that column.
+    return own <= other
+               ? fmt::format("{} = $7 AND {} || '' = $8", part.own_column, part.other_column)
+               : fmt::format("{} || '' = $7 AND {} = $8", part.own_column, part.other_column);
+}
+
+/// Selects a page of a user's entries. `values` has the values of SELECT_PAGE, the user's address
+/// and, optionally, the address of a counterpart.
+Outcome<std::vector<sql::Row>> select_history(sql::Database& database,
+                                              std::optional<EntryType> type,
+                                              std::vector<sql::Value> values) {
+    const bool has_counterpart = values.size() == 8;
+    std::vector<std::string> pages;
+    for (const HistoryPart& part : HISTORY_PARTS) {
+        const bool has_two_parties =
+            part.type == EntryType::transfer || part.type == EntryType::bonus;
+        if (type.value_or(part.type) != part.type || (has_counterpart && !has_two_parties)) {
+            continue;
+        }
+        std::string condition = fmt::format("{} = $7", part.own_column);
+        if (has_counterpart) {
+            TRY(condition, counterpart_condition(database, part, values));
+        }
+        condition += fmt::format(" AND {} = {}", ENTRY_TYPE, static_cast<int>(part.type));
+        // A transfer to oneself is listed once, as sent.
+        condition += part.own_column == "receiver" ? " AND sender <> $7" : "";
+        pages.push_back(fmt::format(SELECT_PAGE, condition));
     }
-    TRY(const auto rows, database.run(statement, std::move(values)));
+    if (pages.empty()) {
+        return std::vector<sql::Row>{};
+    }
+    TRY(auto rows, database.run(fmt::format(SELECT_ENTRIES, fmt::join(pages, " UNION ALL ")),
+                                std::move(values)));
+    return rows;
+}
+
+std::vector<Entry> entries_of(const std::vector<sql::Row>& rows, const std::string& own_address) {
     std::vector<Entry> out;
+    out.reserve(rows.size());
     for (const sql::Row& row : rows) {
-        out.push_back(entry_of(row, address));
+        out.push_back(entry_of(row, own_address));
     }
     return out;
 }
@@ -115,18 +200,51 @@ Outcome<std::vector<Entry>> select_entries(sql::Database& database, std::string_
 
 Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& caller,
                                          const HistoryFilter& filter, int64_t limit) {
-    static const std::string STATEMENT = fmt::format(
-        SELECT_ENTRIES,
-        fmt::format(SELECT_PAGE, "sender = $7") + " UNION ALL " +
-            fmt::format(SELECT_PAGE, "receiver = $7 AND sender <> $7 AND kind <> 'made'"));
-    return select_entries(database, STATEMENT, filter, limit, to_hex0x(caller.address));
+    const std::string address = to_hex0x(caller.address);
+    TRY(auto values, page_values(database, filter, limit));
+    values.emplace_back(address);
+    if (filter.counterparts.empty()) {
+        TRY(const auto rows, select_history(database, filter.type, std::move(values)));
+        return entries_of(rows, address);
+    }
+    std::vector<sql::Row> all;
+    values.emplace_back();
+    for (const Address& counterpart : filter.counterparts) {
+        values.back() = to_hex0x(counterpart);
+        TRY(auto rows, select_history(database, filter.type, values));
+        std::ranges::move(rows, std::back_inserter(all));
+    }
+    std::ranges::sort(all, std::greater{},
+                      [](const sql::Row& row) { return std::pair(row.number(0), row.number(1)); });
+    all.erase(all.begin() + std::min(std::ssize(all), limit), all.end());
+    return entries_of(all, address);
 }
 
 Outcome<std::vector<Entry>> read_feed(sql::Database& database, const HistoryFilter& filter,
                                       int64_t limit) {
+    static const std::string CONDITION =
+        fmt::format("kind = 'bonus' AND category <> '{}' AND NOT EXISTS ({})", REACTION_CATEGORY,
+                    fmt::format(SELECT_HIDDEN, "entries.tx"));
     static const std::string STATEMENT =
-        fmt::format(SELECT_ENTRIES, fmt::format(SELECT_PAGE, "kind = 'bonus'"));
-    return select_entries(database, STATEMENT, filter, limit, {});
+        fmt::format(SELECT_ENTRIES, fmt::format(SELECT_PAGE, CONDITION));
+    TRY(auto values, page_values(database, filter, limit));
+    TRY(const auto rows, database.run(STATEMENT, std::move(values)));
+    return entries_of(rows, {});
+}
+
+std::string post_id_of(std::string_view transaction) {
+    return std::string(transaction.substr(std::min<size_t>(transaction.size(), 2), 32));
+}
+
+Outcome<bool> is_message_hidden(sql::Database& database, const std::string& transaction) {
+    static const std::string STATEMENT = fmt::format(SELECT_HIDDEN, "$1");
+    TRY(const auto rows, database.run(STATEMENT, {transaction}));
+    return !rows.empty();
+}
+
+std::string colleague_name(const User& user) {
+    return user.email_trusted || user.name != user.email ? user.name
+                                                         : user.name.substr(0, user.name.find('@'));
 }
 
 }  // namespace otento::payments

@@ -9,10 +9,21 @@
 
 namespace otento::payments {
 
+/// The types of entries, numbered as in the indexes of the table `entries`. `bonus_mint` is the
+/// mint that funds a bonus, which the history leaves out.
+enum class EntryType { transfer = 0, bonus = 1, mint = 2, burn = 3, bonus_mint = 4 };
+/// The SQL expression for the EntryType of a row of `entries`. The indexes by sender and by
+/// receiver have it as their second column, followed by the block and the position.
+inline constexpr std::string_view ENTRY_TYPE = R"((
+    CASE WHEN kind = 'bonus' THEN 1 WHEN kind = 'made' THEN 4
+         WHEN receiver = '0x0000000000000000000000000000000000000000' THEN 3
+         WHEN sender = '0x0000000000000000000000000000000000000000' THEN 2 ELSE 0 END))";
+
 /// The sender or the recipient of an entry.
 struct Party {
     std::string id{};       ///< The user's ID. Empty if the address has no user.
     std::string address{};  ///< In hexadecimal. The zero address stands for a mint or burn.
+    std::string picture{};  ///< The hash of the user's picture (images.hpp), or empty.
 };
 
 /// One transfer, mint, burn or bonus in the history.
@@ -36,9 +47,13 @@ struct Entry {
     std::string category{};
     std::string note{};
     uint64_t at_ms = 0;  ///< The block's timestamp in Unix milliseconds.
+    std::string post{};  ///< The ID of the post that a bonus or a reaction belongs to, or empty.
+    /// True if the entry's post is hidden. Only administrators may then see `note`.
+    bool hidden = false;
+    bool reversed = false;  ///< True if an administrator has reversed the payment.
 };
 
-/// Selects a page of payment history by time range and paging cursor.
+/// Selects a page of payment history.
 struct HistoryFilter {
     /// Selects only history entries at or after this time, in Unix milliseconds.
     uint64_t from_ms = 0;
@@ -47,13 +62,25 @@ struct HistoryFilter {
     /// The paging cursor of a history entry; only older entries are selected. If empty, the page
     /// starts at the newest entry.
     std::string before{};
+    std::optional<EntryType> type{};  ///< If set, selects only entries of this type.
+    /// If it is not empty, selects only entries whose other party has one of these addresses.
+    std::vector<Address> counterparts{};
 };
 
 /// Returns up to `limit` entries that `caller` sent or received, newest first.
 [[nodiscard]] Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& caller,
                                                        const HistoryFilter& filter, int64_t limit);
-/// Returns up to `limit` bonuses between any users, newest first. Bonuses are public.
+/// Returns up to `limit` bonuses between any users, newest first, without reactions and hidden
+/// posts. Ignores the filter's type and counterparts.
 [[nodiscard]] Outcome<std::vector<Entry>> read_feed(sql::Database& database,
                                                     const HistoryFilter& filter, int64_t limit);
+
+/// Returns the ID of the post whose first bonus has this transaction hash.
+[[nodiscard]] std::string post_id_of(std::string_view transaction);
+/// Returns true if the transaction is a bonus whose post an administrator has hidden.
+[[nodiscard]] Outcome<bool> is_message_hidden(sql::Database& database,
+                                              const std::string& transaction);
+/// Returns a user's name for colleagues. A name that is an unverified address loses its domain.
+[[nodiscard]] std::string colleague_name(const User& user);
 
 }  // namespace otento::payments
