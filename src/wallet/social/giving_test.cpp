@@ -1,0 +1,167 @@
+#include <wallet/social/giving.hpp>
+
+#include <wallet/payments/history.hpp>
+#include <wallet/payments/index_store.hpp>
+#include <wallet/social/moderation.hpp>
+#include <wallet/social/testing/social_fixture.hpp>
+
+namespace otento::social {
+namespace {
+
+using State = payments::Payment::State;
+using Ids = std::vector<std::string>;
+
+class Giving : public SocialFixture {
+  protected:
+    NewPost to_both(uint64_t amount) const {
+        return {.recipients = {kim.id, genki.id}, .amount = amount, .message = "Thanks"};
+    }
+    size_t stored_payments() { return run("SELECT 1 FROM payments").size(); }
+    size_t events(const std::string& type) {
+        return run("SELECT 1 FROM events WHERE type = $1", {type}).size();
+    }
+};
+
+TEST_F(Giving, counts_pending_and_newer_bonuses_against_the_allowance) {
+    const Giver late = giver(jo, "late");
+    ASSERT_TRUE(create_post(giver(jo, "first"), to_both(30)));
+    const auto rejected = create_post(late, to_both(21));
+    ASSERT_EQ(code_of(rejected), "ALLOWANCE_EXCEEDED");
+    EXPECT_EQ(rejected.error().text, "your allowance is too small: you have 40 SUN left to give");
+    confirm();
+    EXPECT_EQ(code_of(create_post(late, to_both(21))), "ALLOWANCE_EXCEEDED");
+    EXPECT_EQ(stored_payments(), 2u);
+    EXPECT_TRUE(create_post(late, to_both(20)));
+}
+
+TEST_F(Giving, stores_no_bonus_if_one_recipient_is_invalid) {
+    for (const auto& [other, code] : {std::pair(jo.id, "SELF_PAYMENT"),
+                                      {"unknown", "USER_NOT_FOUND"},
+                                      {kim.id, "INVALID_REQUEST"}}) {
+        EXPECT_EQ(
+            code_of(create_post(giver(jo, "key"),
+                                {.recipients = {kim.id, other}, .amount = 1, .message = "x"})),
+            code);
+    }
+    NewPost post = to_both(1);
+    post.value = "reaction";
+    EXPECT_EQ(code_of(create_post(giver(jo, "key"), post)), "INVALID_REQUEST");
+    EXPECT_EQ(code_of(create_post(giver(jo, ""), to_both(1))), "IDEMPOTENCY_KEY_REQUIRED");
+    EXPECT_EQ(stored_payments(), 0u);
+}
+
+TEST_F(Giving, repeats_a_request_without_a_ledger_and_rejects_a_different_one) {
+    const Gift first = *create_post(giver(jo, "key"), to_both(50));
+    Giver offline = giver(jo, "key");
+    offline.allowance = Err(Error(payments::CHAIN_UNAVAILABLE, "no node responds"));
+    EXPECT_EQ(create_post(offline, to_both(50))->post, first.post);
+    EXPECT_EQ(
+        code_of(create_post(offline, {.recipients = {kim.id}, .amount = 50, .message = "Thanks"})),
+        "IDEMPOTENCY_KEY_REUSED");
+    EXPECT_EQ(code_of(add_reaction(offline, {.post = first.post, .emoji = "👏", .amount = 1})),
+              "IDEMPOTENCY_KEY_REUSED");
+    offline.idempotency_key = "new";
+    EXPECT_EQ(code_of(create_post(offline, to_both(1))), "CHAIN_UNAVAILABLE");
+    EXPECT_EQ(stored_payments(), 2u);
+}
+
+TEST_F(Giving, is_done_only_when_the_feed_has_the_post) {
+    const Gift gift = *create_post(giver(jo, "key"), to_both(5));
+    EXPECT_EQ(read_gift_state(*database, gift)->state, State::sending);
+    confirm();
+    EXPECT_EQ(read_gift_state(*database, gift)->state, State::sending);
+    ASSERT_TRUE(update_post_index(*database));
+    EXPECT_EQ(read_gift_state(*database, gift)->state, State::done);
+    EXPECT_EQ(feed(), Ids{gift.post});
+
+    const Gift failing = *create_post(giver(jo, "other"), to_both(5));
+    settle("the coin is paused");
+    EXPECT_EQ(read_gift_state(*database, failing)->failure, "the coin is paused");
+    EXPECT_EQ(read_gift_state(*database, failing)->state, State::failed);
+}
+
+TEST_F(Giving, pages_posts_with_several_recipients_without_repeating_one) {
+    Ids posts;
+    for (int i = 0; i < 5; ++i) {
+        posts.insert(posts.begin(), thank(jo, {kim.id, genki.id, aoi.id}));
+    }
+    run("UPDATE people SET department = 'Sales'");
+    finish_jobs();
+    for (const size_t limit : {1u, 2u, 5u}) {
+        EXPECT_EQ(feed({}, limit), posts);
+        EXPECT_EQ(feed({.person = aoi.address}, limit), posts);
+        EXPECT_EQ(feed({.department = "Sales"}, limit), posts);
+    }
+    EXPECT_EQ(feed({.department = ""}), Ids{});
+    EXPECT_EQ(code_of(read_post_feed(*database, jo, {}, {.after = "1x"})), "INVALID_REQUEST");
+}
+
+TEST_F(Giving, gives_a_reactions_coins_to_the_other_enabled_recipients) {
+    const std::string post = thank(jo, {kim.id, genki.id, aoi.id});
+    run("UPDATE people SET active = 0 WHERE id = $1", {genki.id});
+    const NewReaction reaction{.post = post, .emoji = "❤", .amount = 3};
+    ASSERT_EQ(add_reaction(giver(kim, "key"), reaction)->payments.size(), 1u);
+    EXPECT_EQ(find_post(*database, kim, post)->reactions.at(0).amount, uint256{});
+    confirm();
+    finish_jobs();
+    EXPECT_TRUE(find_post(*database, kim, post)->reactions.at(0).mine);
+    EXPECT_EQ(feed(), Ids{post});
+    EXPECT_EQ(payments::read_feed(*database, {}, 9)->size(), 3u);
+    EXPECT_EQ(events("reaction.added"), 0u);
+
+    ASSERT_TRUE(remove_reaction(*database, kim, reaction));
+    ASSERT_TRUE(add_reaction(giver(kim, "key"), reaction));
+    const Reaction left = find_post(*database, kim, post)->reactions.at(0);
+    EXPECT_EQ(left.count, 0);
+    EXPECT_EQ(left.amount, uint256(3));
+    EXPECT_EQ(stored_payments(), 4u);
+    EXPECT_EQ(code_of(add_reaction(giver(kim, "self"),
+                                   {.post = thank(jo, {kim.id}), .emoji = "👏", .amount = 1})),
+              "SELF_PAYMENT");
+}
+
+TEST_F(Giving, notifies_each_recipient_of_a_reaction_once) {
+    const NewReaction reaction{.post = thank(jo, {kim.id, genki.id}), .emoji = "🎉"};
+    ASSERT_TRUE(add_reaction(giver(aoi, ""), reaction));
+    ASSERT_TRUE(remove_reaction(*database, aoi, reaction));
+    ASSERT_TRUE(add_reaction(giver(aoi, ""), reaction));
+    EXPECT_EQ(events("reaction.added"), 2u);
+    EXPECT_EQ(code_of(add_reaction(giver(aoi, ""), {.post = reaction.post, .emoji = "x"})),
+              "INVALID_REQUEST");
+}
+
+TEST_F(Giving, keeps_a_hidden_post_hidden_during_and_after_a_ledger_restore) {
+    const std::string post = thank(jo, {kim.id, genki.id});
+    ASSERT_TRUE(set_visibility(*database, aoi, {.post = post, .reason = "Rude"}));
+    ASSERT_TRUE(payments::rewind_index(*database, 0));
+    finish_jobs();
+    EXPECT_EQ(code_of(find_post(*database, aoi, post)), "POST_NOT_FOUND");
+    confirm();
+    EXPECT_TRUE(payments::read_history(*database, genki, {}, 1)->at(0).hidden);
+    EXPECT_TRUE(payments::read_feed(*database, {}, 9)->empty());
+    finish_jobs();
+    EXPECT_EQ(find_post(*database, aoi, post)->bonuses.size(), 2u);
+    EXPECT_EQ(feed(), Ids{});
+}
+
+TEST_F(Giving, reopens_dismissed_reports_only_for_a_new_reporter) {
+    const std::string post = thank(jo, {kim.id});
+    EXPECT_EQ(code_of(dismiss_reports(*database, aoi, post)), "REPORT_NOT_FOUND");
+    ASSERT_TRUE(report_post(*database, kim, post, "Rude"));
+    ASSERT_TRUE(dismiss_reports(*database, aoi, post));
+    ASSERT_TRUE(report_post(*database, kim, post, "Still rude"));
+    EXPECT_EQ(*count_open_reports(*database), 0);
+    ASSERT_TRUE(report_post(*database, genki, post, ""));
+    EXPECT_EQ(list_moderated_posts(*database, aoi, true, {})->items.at(0).reports.size(), 2u);
+    EXPECT_EQ(events("post.reported"), 2u);
+
+    EXPECT_EQ(code_of(set_visibility(*database, aoi, {.post = post})), "INVALID_REQUEST");
+    ASSERT_TRUE(set_visibility(*database, aoi, {.post = post, .reason = "Rude"}));
+    ASSERT_TRUE(set_visibility(*database, genki, {.post = post, .reason = "Rude"}));
+    ASSERT_TRUE(dismiss_reports(*database, aoi, post));
+    EXPECT_EQ(events("post.hidden"), 1u);
+    EXPECT_EQ(list_moderated_posts(*database, aoi, false, {})->items.at(0).outcome, "hidden");
+}
+
+}  // namespace
+}  // namespace otento::social

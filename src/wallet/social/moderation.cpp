@@ -1,0 +1,198 @@
+#include <wallet/social/moderation.hpp>
+
+#include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/events.hpp>
+#include <wallet/payments/user_text.hpp>
+#include <wallet/social/error_codes.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::social {
+namespace {
+
+constexpr ptrdiff_t REASON_CHARACTERS_MAX = 280;
+
+/// A ledger restore can remove a post, for good or until its payments are replayed.
+constexpr std::string_view POST_EXISTS =
+    "EXISTS (SELECT 1 FROM post_bonuses b WHERE b.post = m.post AND b.emoji = '')";
+
+constexpr std::string_view OPEN_REPORTS = R"(
+    INSERT INTO post_moderation(post, outcome, reason, at_ms) VALUES ($1, '', '', $2)
+    ON CONFLICT (post) DO UPDATE SET outcome = '', at_ms = $2
+    WHERE post_moderation.outcome = 'dismissed')";
+constexpr std::string_view SET_OUTCOME = R"(
+    INSERT INTO post_moderation(post, outcome, reason, at_ms) VALUES ($1, $2, $3, $4)
+    ON CONFLICT (post) DO UPDATE SET outcome = $2, reason = $3, at_ms = $4)";
+
+int64_t moderation_time_ms() {
+    return static_cast<int64_t>(payments::now_ms());
+}
+
+Outcome<std::string> parse_reason(std::string_view text) {
+    const auto starts_character = [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; };
+    text = payments::trim_spaces(text);
+    if (std::ranges::count_if(text, starts_character) > REASON_CHARACTERS_MAX) {
+        return Err(
+            Error(payments::INVALID_REQUEST,
+                  fmt::format("the reason is longer than {} characters", REASON_CHARACTERS_MAX)));
+    }
+    return std::string(text);
+}
+
+/// Returns the author for the audit log, which replaces a user's ID with their name.
+std::string author_label(const Post& post) {
+    return post.author.id.empty() ? post.author.name : post.author.id;
+}
+
+Outcome<void> hide_post(sql::Database& database, const User& admin, const Post& post,
+                        const std::string& reason) {
+    TRY_VOID(
+        database.run(SET_OUTCOME, {post.id, std::string("hidden"), reason, moderation_time_ms()}));
+    // Auditors read the log, so it must not contain the message.
+    TRY_VOID(payments::record_audit_event(
+        database, admin,
+        fmt::format("hid the post {} by {}, \"{}\"", post.id, author_label(post), reason)));
+    if (post.author.id.empty()) {
+        return {};
+    }
+    return payments::record_event(database, {.id = payments::new_id(),
+                                             .type = std::string(payments::POST_HIDDEN),
+                                             .user_id = post.author.id,
+                                             .actor_id = admin.id,
+                                             .subject = post.id,
+                                             .text = reason});
+}
+
+Outcome<void> add_reports(sql::Database& database, std::vector<ModeratedPost>& posts) {
+    static const std::string SELECT = payments::select_users(R"(, r.reason, r.at_ms
+        FROM (SELECT * FROM post_reports WHERE post = $1 ORDER BY at_ms, person LIMIT 50) r
+        JOIN people p ON p.id = r.person ORDER BY r.at_ms, r.person)");
+    sql::Executions ids;
+    for (const ModeratedPost& one : posts) {
+        ids.push_back({one.post.id});
+    }
+    TRY(const auto found, database.run_each(SELECT, std::move(ids)));
+    for (size_t i = 0; i < posts.size(); ++i) {
+        for (const sql::Row& row : found[i]) {
+            posts[i].reports.push_back(
+                {.reporter = payments::user_from_row(row),
+                 .reason = row.text(payments::USER_COLUMN_COUNT),
+                 .at_ms = static_cast<uint64_t>(row.number(payments::USER_COLUMN_COUNT + 1))});
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Outcome<void> report_post(sql::Database& database, const User& reporter, const std::string& post_id,
+                          std::string_view reason) {
+    constexpr std::string_view INSERT = R"(
+        INSERT INTO post_reports(post, person, reason, at_ms) VALUES ($1, $2, $3, $4)
+        ON CONFLICT DO NOTHING RETURNING 1)";
+    TRY(const std::string text, parse_reason(reason));
+    TRY(const Post post, find_post(database, reporter, post_id));
+    return sql::transact(database, [&]() -> Outcome<void> {
+        TRY(const auto added,
+            database.run(INSERT, {post.id, reporter.id, text, moderation_time_ms()}));
+        if (added.empty()) {
+            return {};
+        }
+        TRY_VOID(database.run(OPEN_REPORTS, {post.id, moderation_time_ms()}));
+        return payments::record_event(database,
+                                      {.id = fmt::format("report {} {}", post.id, reporter.id),
+                                       .type = std::string(payments::POST_REPORTED),
+                                       .actor_id = reporter.id,
+                                       .subject = post.id,
+                                       .text = text});
+    });
+}
+
+Outcome<void> set_visibility(sql::Database& database, const User& admin, const Visibility& change) {
+    TRY(const std::string reason, parse_reason(change.reason));
+    if (change.hidden && reason.empty()) {
+        return Err(Error(payments::INVALID_REQUEST,
+                         "hiding a post needs a reason, which its author will see"));
+    }
+    return payments::transact_as_admin(database, [&]() -> Outcome<void> {
+        TRY(const Post post, find_post(database, admin, change.post));
+        if (post.hidden == change.hidden) {
+            return {};
+        }
+        if (change.hidden) {
+            return hide_post(database, admin, post, reason);
+        }
+        TRY_VOID(database.run(
+            SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
+        return payments::record_audit_event(
+            database, admin,
+            fmt::format("showed the post {} by {} again{}", post.id, author_label(post),
+                        reason.empty() ? "" : fmt::format(", \"{}\"", reason)));
+    });
+}
+
+Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
+                              const std::string& post_id) {
+    return payments::transact_as_admin(database, [&]() -> Outcome<void> {
+        TRY(const Post post, find_post(database, admin, post_id));
+        TRY(const auto rows,
+            database.run("SELECT outcome FROM post_moderation WHERE post = $1", {post.id}));
+        if (rows.empty()) {
+            return Err(Error(REPORT_NOT_FOUND, "no user has reported this post"));
+        }
+        if (!rows[0].text(0).empty()) {
+            return {};
+        }
+        TRY_VOID(database.run(
+            SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
+        return payments::record_audit_event(
+            database, admin,
+            fmt::format("dismissed the reports of the post {} by {}", post.id, author_label(post)));
+    });
+}
+
+Outcome<Page<ModeratedPost>> list_moderated_posts(sql::Database& database, const User& admin,
+                                                  bool open, const PageRequest& page) {
+    constexpr std::string_view SELECT = R"(
+        SELECT post, outcome, reason, at_ms, (SELECT count(*) FROM post_reports r WHERE r.post = m.post)
+        FROM post_moderation m WHERE outcome {} '' AND (at_ms, post) < ($1, $2) AND {}
+        ORDER BY at_ms DESC, post DESC LIMIT $3)";
+    // A cursor is a time, a point and the ID of a post.
+    const size_t point = std::min(page.after.find('.'), page.after.size());
+    TRY(const int64_t before_ms, parse_cursor(std::string_view(page.after).substr(0, point)));
+    TRY(auto rows,
+        database.run(fmt::format(SELECT, open ? "=" : "<>", POST_EXISTS),
+                     {before_ms, page.after.substr(std::min(point + 1, page.after.size())),
+                      static_cast<int64_t>(page.limit + 1)}));
+    Page<ModeratedPost> out;
+    if (rows.size() > page.limit) {
+        rows.pop_back();
+        out.next = fmt::format("{}.{}", rows.back().number(3), rows.back().text(0));
+    }
+    std::vector<std::string> ids;
+    for (const sql::Row& row : rows) {
+        ids.push_back(row.text(0));
+    }
+    TRY(auto posts, read_posts(database, admin, ids));
+    for (Post& post : posts) {
+        const sql::Row& row = *(rows.begin() + (std::ranges::find(ids, post.id) - ids.begin()));
+        out.items.push_back({.post = std::move(post),
+                             .report_count = row.number(4),
+                             .outcome = row.text(1),
+                             .reason = row.text(2)});
+    }
+    TRY_VOID(add_reports(database, out.items));
+    return out;
+}
+
+Outcome<int64_t> count_open_reports(sql::Database& database) {
+    TRY(const auto rows,
+        database.run(fmt::format("SELECT count(*) FROM post_moderation m WHERE outcome = '' AND {}",
+                                 POST_EXISTS)));
+    return rows[0].number(0);
+}
+
+}  // namespace otento::social

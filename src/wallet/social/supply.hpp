@@ -1,0 +1,17 @@
+// The coins in circulation over time, derived from the mints and burns in the history.
+#pragma once
+
+#include <wallet/social/types.hpp>
+
+namespace otento::social {
+
+/// Records one batch of new mints and burns, or removes records that a ledger restore has undone.
+/// Returns true if more may remain.
+[[nodiscard]] Outcome<bool> advance_supply(sql::Database& database);
+/// Returns the recorded supply just before a time in Unix milliseconds, which must be a multiple
+/// of 15 minutes, as midnight is in every time zone.
+[[nodiscard]] Outcome<uint256> supply_before(sql::Database& database, int64_t at_ms);
+/// Returns the supply at the last block that the wallet has read.
+[[nodiscard]] Outcome<uint256> current_supply(sql::Database& database);
+
+}  // namespace otento::social

@@ -1,0 +1,30 @@
+// The names and stored forms that the files of this module share.
+#pragma once
+
+#include <common/base/uint256.hpp>
+#include <wallet/payments/users.hpp>
+
+namespace otento::social {
+
+using payments::Error;
+using payments::Outcome;
+using payments::User;
+
+/// Returns the amount in a column, or zero if the column is empty.
+[[nodiscard]] inline uint256 amount_in(const sql::Row& row, size_t column) {
+    return uint256::parse(row.text(column)).value_or(uint256{});
+}
+
+/// Selects a page of a list.
+struct PageRequest {
+    std::string after{};  ///< The value of Page::next from the previous page, or empty.
+    size_t limit = 20;
+};
+
+template <typename Item>
+struct Page {
+    std::vector<Item> items{};
+    std::string next{};  ///< The cursor of the next page, or empty if this is the last one.
+};
+
+}  // namespace otento::social
