@@ -10,6 +10,8 @@
 #include <algorithm>
 #include <charconv>
 #include <functional>
+#include <map>
+#include <utility>
 
 namespace otento::social {
 namespace {

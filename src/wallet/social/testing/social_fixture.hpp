@@ -31,8 +31,7 @@ class SocialFixture : public payments::AdminFixture {
     /// Adds a block with one entry, and returns its transaction hash.
     std::string add_entry(const std::string& kind, const Address& from, const Address& to,
                           int64_t amount, const std::string& category = "") {
-        const std::string transaction =
-            to_hex0x(crypto::keccak256(bytes_of(std::to_string(++time_ms))));
+        std::string transaction = to_hex0x(crypto::keccak256(bytes_of(std::to_string(++time_ms))));
         run("INSERT INTO entries VALUES ($1, 0, $2, $3, $4, $5, $6, $7, $8)",
             {static_cast<int64_t>(++block), transaction, kind, to_hex0x(from), to_hex0x(to),
              std::to_string(amount), category, time_ms});
