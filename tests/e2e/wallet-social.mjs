@@ -29,11 +29,11 @@ await suite("the wallet's feed", async () => {
     teardown((failed) => wallet.end(failed));
     const [admin, chidori, daichi, emi, fuyu] = await Promise.all(
         ['Aoi', 'Chidori', 'Daichi', 'Emi', 'Fuyu'].map((name) => wallet.person(name)));
+    let post, single, ledgerBackup, databaseBackup;
     const release = { to: [daichi.id, emi.id], amount: '10', value: 'teamwork', message: 'Thanks for the release' };
     const clap = () => done(fuyu, '/api/posts/react', { post, emoji: '👏', amount: '2' }, 'clap');
     const reactions = async () => (await fuyu.get(`/api/post?id=${post}`)).reactions;
     const CLAP = { emoji: '👏', count: 1, amount: '4.00', mine: true, names: [fuyu.name] };
-    let post, single, ledgerBackup, databaseBackup;
 
     step('a post with two recipients is in the feed when it is done, and so is a plain bonus', async () => {
         await done(admin, '/api/admin/allowances', { amount: '50' }, 'allowances');
