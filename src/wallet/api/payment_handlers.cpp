@@ -1,7 +1,9 @@
 // Handlers that create payments and bonuses, report their state and stream changes.
 #include <wallet/api/routes.hpp>
 
+#include <common/base/hex.hpp>
 #include <wallet/api/access.hpp>
+#include <wallet/payments/history.hpp>
 
 #include <charconv>
 
@@ -12,7 +14,7 @@ using payments::Error;
 using payments::Payment;
 
 HandlerResult get_payment(Request& request) {
-    TRY(const auto payment, payments::find_payment(request.database, request.value("id")));
+    TRY(auto payment, payments::find_payment(request.database, request.value("id")));
     const bool is_party = payment && (payment->user == request.caller().id ||
                                       payment->receiver == request.caller().id);
     if (payment && !is_party) {
@@ -22,6 +24,11 @@ HandlerResult get_payment(Request& request) {
     if (!is_party) {
         return Err(Error(payments::PAYMENT_NOT_FOUND,
                          "you have not sent or received a payment with this ID"));
+    }
+    if (payment->kind == payments::Kind::bonus && request.caller().role != payments::Role::admin) {
+        TRY(const bool hidden,
+            payments::is_message_hidden(request.database, to_hex0x(payment->transaction)));
+        payment->note = hidden ? "" : payment->note;
     }
     net::HttpResponse out = payment_response(request.context, *payment);
     out.status = 200;
