@@ -82,7 +82,9 @@ void add_csv_routes(std::vector<Route>& out) {
     out.push_back({.method = "POST",
                    .path = "/api/admin/import",
                    .access = Access::admin,
-                   .description = "Import users from a file with the columns name and email",
+                   .description =
+                       "Import users from a file with the columns name and email, and optionally "
+                       "department and reading",
                    .fields = with_file_fields({}),
                    .response_description =
                        "The number of rows in the file (field 'people'), and how many of them "

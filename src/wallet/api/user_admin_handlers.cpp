@@ -21,6 +21,19 @@ HandlerResult get_user_list(Request& request) {
     return respond_with_users(request, true);
 }
 
+payments::Outcome<payments::UserChangeResult> apply_user_fields(
+    const Request& request, const payments::UserUpdate& change) {
+    const std::string id = request.value("person");
+    if (request.values.contains("department")) {
+        TRY(payments::User user, payments::change_department(request.database, request.caller(), id,
+                                                             request.value("department")));
+        if (!change.role && !change.active) {
+            return payments::UserChangeResult{.user = std::move(user)};
+        }
+    }
+    return payments::request_user_update(request.database, request.caller(), id, change);
+}
+
 HandlerResult post_user_update(Request& request) {
     payments::UserUpdate change;
     if (const std::string role = request.value("role"); !role.empty()) {
@@ -31,8 +44,9 @@ HandlerResult post_user_update(Request& request) {
         }
     }
     TRY(change.active, request.boolean("active"));
-    TRY(const auto result, payments::request_user_update(request.database, request.caller(),
-                                                         request.value("person"), change));
+    TRY(const auto result,
+        sql::transact(request.database, [&] { return apply_user_fields(request, change); }));
+    request.context.wake_jobs();
     if (!result.proposal_id.empty()) {
         return user_change_proposed(result.proposal_id);
     }
@@ -78,7 +92,10 @@ HandlerResult get_user_proposals(Request& request) {
     for (const payments::UserProposal& proposal : proposals) {
         out.begin_object();
         out.key("id").string(proposal.id);
-        out.key("kind").string(proposal.kept ? "merge" : "admin");
+        out.key("kind").string(proposal.kept            ? "merge"
+                               : proposal.email.empty() ? "admin"
+                                                        : "address");
+        out.key("email").string(proposal.email);
         write_user(out.key("proposer"), proposal.proposer);
         write_user(out.key("user"), proposal.user);
         if (proposal.kept) {
@@ -106,16 +123,17 @@ HandlerResult post_user_withdrawal(Request& request) {
 }
 
 void add_user_proposal_routes(std::vector<Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/user-changes",
-                   .access = Access::admin,
-                   .description = "List the merges and new administrators that wait for approval",
-                   .response_description = "The proposals, oldest first.",
-                   .handler = get_user_proposals});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/admin/user-changes",
+         .access = Access::admin,
+         .description = "List the merges, administrators and addresses that wait for approval",
+         .response_description = "The proposals, oldest first.",
+         .handler = get_user_proposals});
     out.push_back({.method = "POST",
                    .path = "/api/admin/user-changes/approve",
                    .access = Access::admin,
-                   .description = "Approve another administrator's merge or new administrator",
+                   .description = "Approve another administrator's change to a user",
                    .fields = {{"id", "The proposal's ID"}},
                    .response_description = "An empty object.",
                    .handler = post_user_approval,
@@ -123,7 +141,7 @@ void add_user_proposal_routes(std::vector<Route>& out) {
     out.push_back({.method = "POST",
                    .path = "/api/admin/user-changes/withdraw",
                    .access = Access::admin,
-                   .description = "Withdraw a proposed merge or new administrator",
+                   .description = "Withdraw a proposed change to a user",
                    .fields = {{"id", "The proposal's ID"}},
                    .response_description = "An empty object.",
                    .handler = post_user_withdrawal});
@@ -137,22 +155,23 @@ void add_user_admin_routes(std::vector<Route>& out) {
          .path = "/api/admin/users",
          .access = Access::admin,
          .description = "List all users, including disabled ones",
-         .fields = {{"find", "Text to search for in user names and email addresses", false},
+         .fields = {{"find", "Text to search for in names, readings and email addresses", false},
                     {"limit", "The size of the page, up to 1000 (default: 1000)", false},
                     {"after", USER_CURSOR_FIELD, false}},
          .response_description = USER_PAGE_RESPONSE,
          .handler = get_user_list});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/user",
-                   .access = Access::admin,
-                   .description = "Change a user's role, or enable or disable the account",
-                   .fields = {{"person", "The user's ID"},
-                              {"role", "The new role: user, auditor or admin", false},
-                              {"active", "true enables the account, false disables it", false}},
-                   .response_description =
-                       "The updated user. While an approval limit is set, adding an "
-                       "administrator instead returns a proposal with status 202.",
-                   .handler = post_user_update});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/user",
+         .access = Access::admin,
+         .description = "Change a user's role or department, or enable or disable the account",
+         .fields = {{"person", "The user's ID"},
+                    {"role", "The new role: user, auditor or admin", false},
+                    {"active", "true enables the account, false disables it", false},
+                    {"department", "The new department; empty removes it", false}},
+         .response_description = "The updated user. While an approval limit is set, adding an "
+                                 "administrator instead returns a proposal with status 202.",
+         .handler = post_user_update});
     out.push_back({.method = "GET",
                    .path = "/api/admin/duplicates",
                    .access = Access::admin,

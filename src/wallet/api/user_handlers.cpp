@@ -140,6 +140,8 @@ HandlerResult get_me(Request& request) {
     out.key("paused").boolean(balances.paused);
     out.key("ledger").boolean(balances.from_ledger);
     out.key("changes").number(change_count);
+    const auto language = request.caller().language;
+    out.key("language").string(language ? to_string(*language) : "");
     out.key("csrf").string(request.session->csrf);
     return json(out.end_object().take());
 }
@@ -227,7 +229,7 @@ void add_user_routes(std::vector<Route>& out) {
          .path = "/api/users",
          .access = Access::user,
          .description = "Search for active users other than you",
-         .fields = {{"find", "Text to search for in user names and email addresses", false},
+         .fields = {{"find", "Text to search for in names, readings and email addresses", false},
                     {"limit", "The size of the page, up to 1000 (default: 20)", false},
                     {"after", USER_CURSOR_FIELD, false}},
          .response_description = USER_PAGE_RESPONSE,

@@ -27,7 +27,10 @@ Outcome<std::vector<Employee>> read_employees(const table::File& file) {
         if (record.is_total) {
             continue;
         }
-        Employee employee{.name = record.name, .email = record.email};
+        Employee employee{.name = record.name,
+                          .email = record.email,
+                          .department = record.department,
+                          .reading = record.reading};
         const auto valid = validate_employee(employee);
         if (!record.problem.empty() || !valid) {
             problems.push_back(

@@ -13,7 +13,8 @@ struct ImportSummary {
     uint64_t updated = 0;  ///< The rows that changed an existing account.
 };
 /// Creates an account for each row of a file with the columns name and email, unless the user
-/// already has one. Imports nothing if a row is invalid. Repeating an import is harmless.
+/// already has one. The columns department and reading are optional. Imports nothing if a row is
+/// invalid. Repeating an import is harmless.
 [[nodiscard]] Outcome<ImportSummary> import_users(const AdminContext& context,
                                                   const table::File& file);
 

@@ -10,16 +10,25 @@ namespace otento::payments {
 struct Employee {
     std::string name{};
     std::string email{};
+    std::string department{};  ///< If it is empty, the stored department stays.
+    std::string reading{};     ///< If it is empty, the stored reading stays.
 };
+
+inline constexpr size_t DEPARTMENT_BYTES_MAX = 200;
+/// Returns the name of a department without surrounding spaces. Fails with INVALID_REQUEST.
+[[nodiscard]] Outcome<std::string> parse_department(std::string_view text);
+/// Returns the reading of a name without surrounding spaces. Fails with INVALID_REQUEST.
+[[nodiscard]] Outcome<std::string> parse_reading(std::string_view text);
 
 enum class ImportResult { created, updated, unchanged };
 
-/// Fails with INVALID_REQUEST and the reason if the name or the email address is unusable.
+/// Fails with INVALID_REQUEST and the reason if one of the fields is unusable.
 [[nodiscard]] Outcome<void> validate_employee(const Employee& employee);
 
 /// Creates an account for each employee whose address is no user's current or former trusted
-/// address, and returns one result per employee. It updates the name of an existing account unless
-/// the identity provider has supplied one. Nothing is stored if an employee is invalid.
+/// address, and returns one result per employee. It updates an existing account's department and
+/// reading, and its name unless the identity provider has supplied one. Nothing is stored if an
+/// employee is invalid.
 ///
 /// Call it outside a transaction. It commits in short batches so that payments continue, and
 /// repeating it after an error completes the import.

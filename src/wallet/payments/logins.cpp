@@ -6,6 +6,7 @@
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/metadata.hpp>
 #include <wallet/payments/recovery.hpp>
+#include <wallet/payments/user_changes.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
 
@@ -16,15 +17,25 @@
 namespace otento::payments {
 namespace {
 
-constexpr std::string_view ACCOUNT_OF_IDENTITY = R"(, i.group_role
+constexpr std::string_view ACCOUNT_OF_IDENTITY = R"(, i.group_role, p.rehired, p.email_unconfirmed
     FROM people i
     JOIN people p ON p.id = CASE WHEN i.merged_into = '' THEN i.id ELSE i.merged_into END
     WHERE i.issuer = $1 AND i.subject = $2)";
+
+constexpr std::string_view CLAIM_ACCOUNT = R"(
+    UPDATE people SET issuer = $2, subject = $3, group_role = 'user', rehired = 0 WHERE id = $1)";
+
+constexpr std::string_view SELECT_SCIM_HISTORY = R"(
+    SELECT 1 FROM scim_users WHERE person = $1
+    UNION ALL
+    SELECT 1 FROM scim_deleted_users WHERE person = $1)";
 
 /// The account to which an identity leads, and the role that the identity's groups last gave.
 struct Login {
     User user{};
     Role group_role = Role::user;
+    bool rehired = false;            ///< True if another identity may still claim the account.
+    bool email_unconfirmed = false;  ///< True if only SCIM vouches for the account's address.
 };
 
 Outcome<std::optional<Login>> find_login(sql::Database& database, const UserProfile& profile) {
@@ -35,7 +46,9 @@ Outcome<std::optional<Login>> find_login(sql::Database& database, const UserProf
     }
     return std::optional(
         Login{.user = user_from_row(rows[0]),
-              .group_role = role_from(rows[0].text(USER_COLUMN_COUNT)).value_or(Role::user)});
+              .group_role = role_from(rows[0].text(USER_COLUMN_COUNT)).value_or(Role::user),
+              .rehired = rows[0].number(USER_COLUMN_COUNT + 1) != 0,
+              .email_unconfirmed = rows[0].number(USER_COLUMN_COUNT + 2) != 0});
 }
 
 /// Normalizes the name and the address. An address that the provider spells with full-width
@@ -124,12 +137,52 @@ bool is_first_admin(const LoginPolicy& policy, const UserProfile& profile) {
            std::ranges::count(policy.first_admins, profile.email) != 0;
 }
 
-/// Returns the imported account that waits for a login with this address, if there is one.
+/// Returns true if a login with an unknown identity may claim an account by its address.
+Outcome<bool> awaits_login(sql::Database& database, const User& user) {
+    TRY(const auto rehired,
+        database.run("SELECT 1 FROM people WHERE id = $1 AND rehired = 1 AND email_unconfirmed = 0",
+                     {user.id}));
+    return rehired.empty() ? is_unclaimed_import(database, user.id) : Outcome<bool>(true);
+}
+
+/// Fails if the address belongs to a provisioned account that is not ready for the login, because a
+/// new account would be that person's second.
+Outcome<void> check_not_provisioned(sql::Database& database, const std::string& email) {
+    TRY(const bool is_proposed, is_proposed_address(database, email));
+    if (is_proposed) {
+        return Err(Error(LOGIN_NOT_ALLOWED,
+                         "your new email address waits for approval; ask an administrator to "
+                         "approve it"));
+    }
+    TRY(const auto holders, find_email_holders(database, email));
+    if (holders.empty() || holders[0].state != EmailState::current || holders[0].user.active) {
+        return {};
+    }
+    TRY(const auto provisioned, database.run(SELECT_SCIM_HISTORY, {holders[0].user.id}));
+    if (!provisioned.empty()) {
+        return Err(Error(ACCOUNT_DISABLED, "your account is disabled; contact an administrator"));
+    }
+    return {};
+}
+
+/// Records that the account's owner has logged in, and which address the provider has verified.
+Outcome<void> confirm_login(sql::Database& database, const User& user, const UserProfile& profile) {
+    TRY_VOID(database.run("UPDATE people SET rehired = 0 WHERE id = $1", {user.id}));
+    if (has_trusted_email(profile)) {
+        TRY_VOID(database.run("UPDATE people SET email_unconfirmed = 0 WHERE id = $1", {user.id}));
+        TRY_VOID(database.run(
+            "DELETE FROM user_changes WHERE kind = 'address' AND person = $1 AND target = $2",
+            {user.id, profile.email}));
+    }
+    return {};
+}
+
+/// Returns the imported or rehired account that waits for a login with this address, if any.
 Outcome<std::optional<User>> find_waiting_import(sql::Database& database,
                                                  const std::string& email) {
     TRY(auto holders, find_email_holders(database, email));
     for (EmailHolder& holder : holders) {
-        TRY(const bool is_unclaimed, is_unclaimed_import(database, holder.user.id));
+        TRY(const bool is_unclaimed, awaits_login(database, holder.user));
         // A disabled duplicate must not lock out the owner of an enabled account.
         if (is_unclaimed && holder.state == EmailState::current &&
             holder.user.active == holders[0].user.active) {
@@ -144,8 +197,7 @@ Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfi
                      const LoginPolicy& policy) {
     TRY(auto imported, find_waiting_import(database, profile.email));
     if (imported && has_trusted_email(profile)) {
-        TRY_VOID(database.run("UPDATE people SET issuer = $2, subject = $3 WHERE id = $1",
-                              {imported->id, profile.issuer, profile.subject}));
+        TRY_VOID(database.run(CLAIM_ACCOUNT, {imported->id, profile.issuer, profile.subject}));
         TRY_VOID(
             claim_lost_account(database, signer, imported->id, {profile.issuer, profile.subject}));
         return *std::move(imported);
@@ -156,6 +208,7 @@ Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfi
                          "does not say whether the address is verified; ask the wallet's operator "
                          "to set --trust-provider-emails"));
     }
+    TRY_VOID(check_not_provisioned(database, profile.email));
     if (policy.provisioned_only && !is_first_admin(policy, profile) &&
         profile.group_role != Role::admin) {
         return Err(Error(LOGIN_NOT_ALLOWED,
@@ -190,6 +243,7 @@ Outcome<User> link_identity(sql::Database& database, custody::Signer& signer,
             TRY_VOID(claim_lost_account(database, signer, login->user.id,
                                         {IMPORT_ISSUER, profile.email}));
         }
+        TRY_VOID(confirm_login(database, login->user, profile));
         return store_claims(database, *login, profile);
     });
 }
@@ -240,7 +294,8 @@ Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signe
     Login after = apply_claims(before.value_or(Login{}), claims);
     TRY_VOID(check_login_domain(policy, after.user));
     if (!before || !have_same_details(before->user, after.user) ||
-        before->group_role != after.group_role) {
+        before->group_role != after.group_role || before->rehired ||
+        (before->email_unconfirmed && has_trusted_email(claims))) {
         TRY(after.user, link_identity(database, signer, claims, policy));
     }
     if (is_first_admin(policy, claims)) {

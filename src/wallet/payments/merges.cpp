@@ -21,6 +21,7 @@ constexpr int SWEEP_HALVINGS_MAX = 10;
 constexpr std::string_view MERGE_STATEMENTS[] = {
     "UPDATE people SET merged_into = $2 WHERE merged_into = $1 AND merged_into <> ''",
     "UPDATE people SET merged_into = $2, active = 0, role = 'user' WHERE id = $1",
+    "UPDATE scim_users SET person = $2 WHERE person = $1",
     "UPDATE chats SET person = $2 WHERE person = $1",
     R"(INSERT INTO user_emails(email, person, state)
        SELECT email, CAST($2 AS TEXT), 'former' FROM user_emails WHERE person = $1 AND state <> 'unverified'
@@ -35,6 +36,7 @@ constexpr std::string_view DUPLICATE_CLEANUP[] = {
     "DELETE FROM sessions WHERE person = $1",
     "DELETE FROM tokens WHERE person = $1",
     "DELETE FROM user_changes WHERE person = $1 OR target = $1",
+    "DELETE FROM leavers WHERE person = $1",
 };
 
 constexpr std::string_view UPSERT_SWEEP = R"(
@@ -101,6 +103,12 @@ Outcome<bool> is_proven_duplicate(sql::Database& database, const Merge& merge) {
         normalize_email(merge.duplicate.email) != normalize_email(merge.kept.email)) {
         return false;
     }
+    TRY(const auto unconfirmed,
+        database.run("SELECT 1 FROM people WHERE id IN ($1, $2) AND email_unconfirmed = 1",
+                     {merge.duplicate.id, merge.kept.id}));
+    if (!unconfirmed.empty()) {
+        return false;
+    }
     TRY(const bool is_unclaimed, is_unclaimed_import(database, merge.duplicate.id));
     return is_unclaimed ? Outcome<bool>(true) : is_unclaimed_import(database, merge.kept.id);
 }
@@ -113,12 +121,14 @@ Outcome<void> apply_merge(sql::Database& database, const Merge& merge) {
         TRY_VOID(database.run(statement, {merge.duplicate.id}));
     }
     TRY_VOID(remove_search_terms(database, merge.duplicate));
-    if (merge.duplicate.email_trusted && !merge.kept.email_trusted) {
-        User kept = merge.kept;
+    User kept = merge.kept;
+    if (merge.duplicate.email_trusted && !kept.email_trusted) {
         kept.email = merge.duplicate.email;
         kept.email_trusted = true;
-        TRY_VOID(save_user_details(database, merge.kept, kept));
     }
+    kept.department = kept.department.empty() ? merge.duplicate.department : kept.department;
+    kept.reading = kept.reading.empty() ? merge.duplicate.reading : kept.reading;
+    TRY_VOID(save_user_details(database, merge.kept, kept));
     return schedule_sweep(database, merge.duplicate.id);
 }
 

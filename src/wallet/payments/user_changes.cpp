@@ -1,19 +1,36 @@
 #include <wallet/payments/user_changes.hpp>
 
+#include <common/base/hex.hpp>
 #include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/employees.hpp>
 #include <wallet/payments/merges.hpp>
+#include <wallet/payments/user_emails.hpp>
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace otento::payments {
 namespace {
 
 constexpr std::string_view SELECT_USER_CHANGES =
-    "SELECT id, proposer, person, target, at_ms FROM user_changes ";
+    "SELECT id, proposer, person, target, at_ms, kind FROM user_changes ";
 
 constexpr std::string_view INSERT_USER_CHANGE = R"(
     INSERT INTO user_changes(id, kind, proposer, person, target, at_ms)
     VALUES ($1, $2, $3, $4, $5, $6))";
+
+// Finds coins that the user $1 with the ledger address $2 has received or is about to receive, and
+// proposals that concern the user.
+constexpr std::string_view SELECT_ACCOUNT_USE = R"(
+    SELECT 1 WHERE EXISTS (SELECT 1 FROM entries WHERE receiver = $2)
+        OR EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND receiver = $1)
+        OR EXISTS (SELECT 1 FROM admin_operations
+                   WHERE state <> 'created' AND state = 'queued' AND person = $1)
+        OR EXISTS (SELECT 1 FROM proposals WHERE receiver = $1 OR kind = 'payroll')
+        OR EXISTS (SELECT 1 FROM user_changes WHERE person = $1 AND kind <> 'address')
+        OR EXISTS (SELECT 1 FROM user_changes WHERE target = $1)
+        OR EXISTS (SELECT 1 FROM people WHERE merged_into = $1 AND merged_into <> ''))";
 
 Outcome<User> require_account(sql::Database& database, const std::string& id) {
     TRY(auto user, find_user(database, id));
@@ -30,6 +47,10 @@ std::string describe_account(const User& user) {
 }
 
 std::string describe_user_proposal(const UserProposal& proposal) {
+    if (!proposal.email.empty()) {
+        return fmt::format("giving {} the address {}", describe_account(proposal.user),
+                           proposal.email);
+    }
     return proposal.kept
                ? fmt::format("merging {} into {}", describe_account(proposal.user),
                              describe_account(*proposal.kept))
@@ -40,7 +61,9 @@ Outcome<UserProposal> user_proposal_of(sql::Database& database, const sql::Row& 
     UserProposal out{.id = row.text(0), .created_ms = static_cast<uint64_t>(row.number(4))};
     TRY(out.proposer, require_account(database, row.text(1)));
     TRY(out.user, require_account(database, row.text(2)));
-    if (!row.text(3).empty()) {
+    if (row.text(5) == "address") {
+        out.email = row.text(3);
+    } else if (!row.text(3).empty()) {
         TRY(out.kept, require_account(database, row.text(3)));
     }
     return out;
@@ -48,7 +71,7 @@ Outcome<UserProposal> user_proposal_of(sql::Database& database, const sql::Row& 
 
 /// Stores a proposal unless the same change is already proposed, and returns the proposal's ID.
 Outcome<std::string> propose_user_change(sql::Database& database, const UserProposal& proposal) {
-    const std::string target = proposal.kept ? proposal.kept->id : "";
+    const std::string target = proposal.kept ? proposal.kept->id : proposal.email;
     TRY(const auto rows,
         database.run("SELECT id FROM user_changes WHERE person = $1 AND target = $2",
                      {proposal.user.id, target}));
@@ -56,9 +79,10 @@ Outcome<std::string> propose_user_change(sql::Database& database, const UserProp
         return rows[0].text(0);
     }
     std::string id = new_id();
+    const char* const kind = proposal.kept ? "merge" : target.empty() ? "admin" : "address";
     TRY_VOID(database.run(INSERT_USER_CHANGE,
-                          {id, std::string(proposal.kept ? "merge" : "admin"), proposal.proposer.id,
-                           proposal.user.id, target, static_cast<int64_t>(now_ms())}));
+                          {id, std::string(kind), proposal.proposer.id, proposal.user.id, target,
+                           static_cast<int64_t>(now_ms())}));
     TRY_VOID(record_audit_event(database, proposal.proposer,
                                 "proposed " + describe_user_proposal(proposal)));
     return id;
@@ -80,7 +104,101 @@ bool can_administer(Role role, bool active) {
     return active && role == Role::admin;
 }
 
+Outcome<void> store_address(sql::Database& database, const User& user, const std::string& email,
+                            bool is_confirmed) {
+    User changed = user;
+    changed.name = user.name == user.email ? email : user.name;
+    changed.email = email;
+    changed.email_trusted = true;
+    TRY_VOID(save_user_details(database, user, changed));
+    TRY_VOID(database.run("UPDATE people SET email_unconfirmed = $2 WHERE id = $1",
+                          {user.id, int64_t{!is_confirmed}}));
+    // The subject of an imported account is its old address, which another import may need.
+    TRY_VOID(database.run("UPDATE people SET subject = id WHERE id = $1 AND issuer = $2",
+                          {user.id, std::string(IMPORT_ISSUER)}));
+    return cancel_address_change(database, user.id);
+}
+
+/// Returns true if one administrator may give an account an address that no other user has had.
+Outcome<bool> may_change_address_alone(sql::Database& database, const User& user,
+                                       bool is_unclaimed) {
+    if (is_unclaimed) {
+        // The next login with the new address claims the account, so it must be worth nothing.
+        TRY(const auto uses, database.run(SELECT_ACCOUNT_USE, {user.id, to_hex0x(user.address)}));
+        return uses.empty() && user.role == Role::user;
+    }
+    // The address does not open the account, but it attracts payrolls, which the limit controls.
+    TRY(const std::string limit, read_metadata(database, APPROVAL_LIMIT_KEY));
+    TRY(const auto rows, database.run("SELECT rehired FROM people WHERE id = $1", {user.id}));
+    return limit.empty() && rows[0].number(0) == 0;
+}
+
 }  // namespace
+
+Outcome<User> change_department(sql::Database& database, const User& admin,
+                                const std::string& user_id, std::string_view text) {
+    TRY(const std::string department, parse_department(text));
+    return sql::transact(database, [&]() -> Outcome<User> {
+        TRY_VOID(lock_users(database));
+        TRY(User user, require_account(database, user_id));
+        if (std::exchange(user.department, department) != department) {
+            TRY_VOID(database.run("UPDATE people SET department = $2 WHERE id = $1",
+                                  {user.id, department}));
+            TRY_VOID(record_audit_event(database, admin,
+                                        fmt::format("set the department of {} to \"{}\"",
+                                                    describe_account(user), department)));
+        }
+        return user;
+    });
+}
+
+Outcome<void> request_address_change(sql::Database& database, const User& admin, const User& user,
+                                     const std::string& email) {
+    TRY(const auto holders, find_email_holders(database, email));
+    const bool is_taken = std::ranges::any_of(holders, [&](const EmailHolder& holder) {
+        return holder.user.id != user.id && holder.state != EmailState::unverified;
+    });
+    TRY(const bool is_unclaimed, is_unclaimed_import(database, user.id));
+    TRY(const bool is_harmless, may_change_address_alone(database, user, is_unclaimed));
+    if (is_taken || !is_harmless) {
+        TRY_VOID(database.run(
+            "DELETE FROM user_changes WHERE kind = 'address' AND person = $1 AND target <> $2",
+            {user.id, email}));
+        TRY_VOID(propose_user_change(database, {.proposer = admin, .user = user, .email = email}));
+        return {};
+    }
+    TRY_VOID(store_address(database, user, email, is_unclaimed));
+    if (is_unclaimed) {
+        // Payments to the old address must not reach the owner of the new one.
+        TRY_VOID(database.run("DELETE FROM user_emails WHERE person = $1 AND state = 'former'",
+                              {user.id}));
+    }
+    return record_audit_event(database, admin,
+                              fmt::format("gave {} the address {}", describe_account(user), email));
+}
+
+Outcome<void> cancel_address_change(sql::Database& database, const std::string& user_id) {
+    TRY_VOID(
+        database.run("DELETE FROM user_changes WHERE kind = 'address' AND person = $1", {user_id}));
+    return {};
+}
+
+Outcome<bool> is_proposed_address(sql::Database& database, const std::string& email) {
+    TRY(const auto rows,
+        database.run("SELECT 1 FROM user_changes WHERE target = $1 AND kind = 'address'", {email}));
+    return !rows.empty();
+}
+
+Outcome<void> mark_as_rehired(sql::Database& database, const User& admin, const User& user) {
+    TRY(const auto rows,
+        database.run("UPDATE people SET rehired = 1 WHERE id = $1 RETURNING email_unconfirmed",
+                     {user.id}));
+    if (rows[0].number(0) != 0) {
+        TRY_VOID(
+            propose_user_change(database, {.proposer = admin, .user = user, .email = user.email}));
+    }
+    return {};
+}
 
 Outcome<UserChangeResult> request_user_update(sql::Database& database, const User& admin,
                                               const std::string& user_id,
@@ -167,6 +285,8 @@ Outcome<void> approve_user_proposal(sql::Database& database, const User& admin,
             const Merge merge{.duplicate = proposal.user, .kept = *proposal.kept};
             TRY_VOID(check_merge(merge));
             TRY_VOID(apply_merge(database, merge));
+        } else if (!proposal.email.empty()) {
+            TRY_VOID(store_address(database, proposal.user, proposal.email, true));
         } else {
             TRY_VOID(
                 update_user(database, proposal.user.id, {.role = Role::admin, .active = true}));

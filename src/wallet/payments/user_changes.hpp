@@ -20,6 +20,26 @@ struct UserChangeResult {
                                                             const std::string& user_id,
                                                             const UserUpdate& change);
 
+/// Sets a user's department, and returns the updated user.
+[[nodiscard]] Outcome<User> change_department(sql::Database& database, const User& admin,
+                                              const std::string& user_id, std::string_view text);
+
+/// Gives a user the normalized address `email`, or proposes it if the owner of that address could
+/// gain the user's coins or role, or a colleague's payments. The user's login with the verified
+/// address makes the proposal unnecessary. The caller must have called lock_users().
+[[nodiscard]] Outcome<void> request_address_change(sql::Database& database, const User& admin,
+                                                   const User& user, const std::string& email);
+/// Deletes the proposed address of a user, if there is one.
+[[nodiscard]] Outcome<void> cancel_address_change(sql::Database& database,
+                                                  const std::string& user_id);
+/// Returns true if a normalized address is proposed for a user.
+[[nodiscard]] Outcome<bool> is_proposed_address(sql::Database& database, const std::string& email);
+/// Lets a returning employee's next login claim their account by its address, even with a new
+/// subject. An address that one administrator has set alone is proposed first. The caller must have
+/// called lock_users().
+[[nodiscard]] Outcome<void> mark_as_rehired(sql::Database& database, const User& admin,
+                                            const User& user);
+
 struct MergeRequest {
     std::string duplicate_id{};
     std::string kept_id{};
@@ -29,12 +49,14 @@ struct MergeRequest {
 [[nodiscard]] Outcome<UserChangeResult> request_merge(sql::Database& database, const User& admin,
                                                       const MergeRequest& request);
 
-/// A proposal to make `user` an administrator, or to merge `user` into `kept`.
+/// A proposal to make `user` an administrator, to merge `user` into `kept`, or to give `user` the
+/// address `email`.
 struct UserProposal {
     std::string id{};
     User proposer{};
     User user{};
     std::optional<User> kept{};  ///< Has a value only for a merge.
+    std::string email{};         ///< Empty unless the proposal changes an address.
     uint64_t created_ms = 0;
 };
 /// Returns the open proposals, oldest first.

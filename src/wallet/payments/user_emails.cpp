@@ -26,7 +26,8 @@ constexpr std::string_view SELECT_SHARED_EMAILS = R"(
     GROUP BY e.email HAVING count(*) > 1 ORDER BY e.email LIMIT $2)";
 
 constexpr std::string_view UPDATE_USER_DETAILS = R"(
-    UPDATE people SET name = $2, email = $3, email_trusted = $4, sort_key = $5, search_text = $6
+    UPDATE people SET name = $2, email = $3, email_trusted = $4, sort_key = $5, search_text = $6,
+                      department = $7, reading = $8
     WHERE id = $1)";
 
 Outcome<void> add_user_email(sql::Database& database, const std::string& user_id,
@@ -38,9 +39,10 @@ Outcome<void> add_user_email(sql::Database& database, const std::string& user_id
 }
 
 Outcome<void> write_user_details(sql::Database& database, const User& user) {
-    TRY_VOID(database.run(UPDATE_USER_DETAILS,
-                          {user.id, user.name, user.email, int64_t{user.email_trusted},
-                           sort_key_of(user), search_text_of(user)}));
+    TRY_VOID(
+        database.run(UPDATE_USER_DETAILS,
+                     {user.id, user.name, user.email, int64_t{user.email_trusted},
+                      sort_key_of(user), search_text_of(user), user.department, user.reading}));
     TRY_VOID(add_search_terms(database, user));
     return add_current_email(database, user);
 }

@@ -40,8 +40,8 @@ struct DuplicateGroup {
 
 /// Records that `user.email` is the user's address. Does nothing if it is not a valid address.
 [[nodiscard]] Outcome<void> add_current_email(sql::Database& database, const User& user);
-/// Stores a user's new name and address, and updates the indexes. A replaced trusted address
-/// becomes a former one. The caller must have called lock_users().
+/// Stores a user's new name, reading, department and address, and updates the indexes. A replaced
+/// trusted address becomes a former one. The caller must have called lock_users().
 [[nodiscard]] Outcome<void> save_user_details(sql::Database& database, const User& before,
                                               const User& after);
 /// Indexes the names and addresses of users whom an earlier release stored. It trusts only the

@@ -35,6 +35,20 @@ std::string term_key(std::string_view term) {
     return to_hex(bytes_of(term.substr(0, TERM_BYTES_MAX)));
 }
 
+/// Returns the parts of a reading in search form. Unlike a kanji, a single kana is not a word.
+std::vector<std::string> reading_words(std::string_view reading) {
+    std::vector<std::string> out;
+    while (!reading.empty()) {
+        size_t end = 0;
+        while (end < reading.size() && leading_space_size(reading.substr(end)) == 0) {
+            ++end;
+        }
+        out.push_back(search_form(reading.substr(0, end)));
+        reading = trim_spaces(reading.substr(end));
+    }
+    return out;
+}
+
 /// Returns the texts whose start an indexed search matches, in sorted order. The name is rotated,
 /// so that a search finds it with the family name first or last.
 std::vector<std::string> terms_of(const User& user, bool with_email) {
@@ -57,6 +71,7 @@ std::vector<std::string> terms_of(const User& user, bool with_email) {
     if (with_email) {
         add(search_words(user.email), false);
     }
+    add(reading_words(user.reading), true);
     std::ranges::sort(out);
     return out;
 }
@@ -71,7 +86,7 @@ bool is_listed(const User& user, const UserQuery& query, const std::string& form
     }
     const bool with_email = user.email_trusted || query.include_disabled;
     if (!cursor.by_term) {
-        return with_email || form.empty() ||
+        return with_email || form.empty() || search_form(user.reading).contains(form) ||
                (user.name != user.email && search_form(user.name).contains(form));
     }
     const std::vector<std::string> terms = terms_of(user, with_email);
@@ -171,12 +186,13 @@ Outcome<UserPage> list_users(sql::Database& database, const UserQuery& query) {
 }
 
 std::string sort_key_of(const User& user) {
-    return term_key(search_form(user.name)) + "0";
+    return term_key(search_form(user.reading.empty() ? user.name : user.reading)) + "0";
 }
 
 std::string search_text_of(const User& user) {
-    return fmt::format("{} {}", valid_prefix(search_form(user.name), SEARCH_TEXT_BYTES_MAX),
-                       valid_prefix(search_form(user.email), SEARCH_TEXT_BYTES_MAX));
+    return fmt::format("{} {} {}", valid_prefix(search_form(user.name), SEARCH_TEXT_BYTES_MAX),
+                       valid_prefix(search_form(user.email), SEARCH_TEXT_BYTES_MAX),
+                       valid_prefix(search_form(user.reading), SEARCH_TEXT_BYTES_MAX));
 }
 
 Outcome<void> add_search_terms(sql::Database& database, const User& user) {

@@ -23,10 +23,10 @@ struct UserPage {
     std::string next{};  ///< The cursor of the next page. Empty if this page is the last.
 };
 
-/// Returns users of whose name or email address a word starts with the text, sorted by that word.
-/// If there are none, it returns users whose name or address contains the text, sorted by name;
-/// only this second search scans the texts of all users. Texts are compared in search_form().
-/// The treasury account and merged duplicates are never returned.
+/// Returns users of whose name, reading or email address a word starts with the text, sorted by
+/// that word. If there are none, it returns users of whom one of these contains the text, sorted by
+/// reading or else by name; only this second search scans the texts of all users. Texts are
+/// compared in search_form(). The treasury account and merged duplicates are never returned.
 [[nodiscard]] Outcome<UserPage> list_users(sql::Database& database, const UserQuery& query);
 
 /// Returns the value of the column `sort_key` for a user. It is never empty.

@@ -27,6 +27,15 @@ constexpr std::string_view SELECT_LOGIN_OF_ACCOUNT = R"(
     UNION ALL
     SELECT 1 FROM people WHERE merged_into = $1 AND merged_into <> '' AND issuer <> $2)";
 
+// Counting a chat link code as used invalidates the one that the user has seen.
+constexpr std::string_view REVOKE_ACCESS[] = {
+    "DELETE FROM sessions WHERE person = $1",
+    "DELETE FROM tokens WHERE person = $1",
+    "DELETE FROM chats WHERE person = $1",
+    "UPDATE people SET chat_link_count = chat_link_count + 1, rehired = 0 WHERE id = $1",
+    "DELETE FROM leavers WHERE person = $1",
+};
+
 /// Runs an SQL query for the treasury account's stored key and returns that key. The treasury
 /// account's ID is bound to $1.
 Outcome<std::string> query_treasury_key(sql::Database& database, std::string_view statement) {
@@ -41,6 +50,19 @@ Outcome<std::string> query_treasury_key(sql::Database& database, std::string_vie
 
 bool is_active_admin(const User& user) {
     return user.active && user.role == Role::admin;
+}
+
+/// Revokes a user's credentials when the account is disabled or enabled, so that none outlasts the
+/// time in between, and keeps the table `leavers` current.
+Outcome<void> record_active_change(sql::Database& database, const User& user) {
+    for (const std::string_view statement : REVOKE_ACCESS) {
+        TRY_VOID(database.run(statement, {user.id}));
+    }
+    if (!user.active) {
+        TRY_VOID(database.run("INSERT INTO leavers(person, at_ms) VALUES ($1, $2)",
+                              {user.id, static_cast<int64_t>(now_ms())}));
+    }
+    return {};
 }
 
 }  // namespace
@@ -187,6 +209,7 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
             return Err(Error(USER_NOT_FOUND, "no user has this ID"));
         }
         const bool was_active_admin = is_active_admin(*user);
+        const bool was_active = user->active;
         user->role = change.role.value_or(user->role);
         user->active = change.active.value_or(user->active);
         TRY(const int64_t admins, count_active_admins(database));
@@ -197,6 +220,9 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
         }
         TRY_VOID(database.run("UPDATE people SET role = $2, active = $3 WHERE id = $1",
                               {id, std::string(to_string(user->role)), int64_t{user->active}}));
+        if (user->active != was_active) {
+            TRY_VOID(record_active_change(database, *user));
+        }
         return *std::move(user);
     });
 }

@@ -30,12 +30,21 @@ constexpr Spellings SPELLINGS[] = {
      "従業員氏名 表示名 フルネーム "},
     {{Column::given_name, true}, " firstname givenname forename 名 "},
     {{Column::family_name, true}, " lastname familyname surname 姓 名字 苗字 "},
+    {{Column::department, true}, " department 部署 部署名 "},
+    {{Column::department, false}, " dept departmentname 所属 所属部署 所属名 部門 部門名 "},
+    {{Column::reading, true}, " reading フリガナ ふりがな "},
+    {{Column::reading, false},
+     " namereading kana namekana furigana phoneticname よみ 読み よみがな 読み仮名 ヨミガナ カナ "
+     "かな "
+     "ﾌﾘｶﾞﾅ 氏名カナ 氏名かな カナ氏名 氏名フリガナ 氏名ふりがな "},
+    {{Column::given_reading, true}, " メイ めい 名カナ 名かな "},
+    {{Column::family_reading, true}, " セイ せい 姓カナ 姓かな "},
 };
 constexpr std::string_view TOTAL_LABELS = " total totals grandtotal sum 合計 総計 総合計 計 ";
-/// A remark with one of these words changes what the column holds: a multiple of the amount, or the
-/// reading of a name.
-constexpr std::string_view MEANINGFUL_REMARKS[] = {"千",   "万",   "thousand", "000",  "cents",
-                                                   "カナ", "かな", "ｶﾅ",       "ガナ", "がな"};
+/// A remark with one of these words means that the column holds a multiple of the amount.
+constexpr std::string_view SCALE_REMARKS[] = {"千", "万", "thousand", "000", "cents"};
+/// A remark with one of these words means that the column holds the reading of a name.
+constexpr std::string_view READING_REMARKS[] = {"カナ", "かな", "ｶﾅ", "ガナ", "がな", "ｶﾞﾅ"};
 constexpr size_t HEADING_BYTES_MAX = 120;
 
 bool is_blank(char32_t c) {
@@ -75,6 +84,21 @@ bool lists_word(std::string_view words, const std::string& word) {
     return !word.empty() && words.find(" " + word + " ") != std::string_view::npos;
 }
 
+/// Returns the heading of the column that holds the reading of `column`, if that is a name.
+std::optional<Heading> reading_heading(Column column) {
+    switch (column) {
+        case Column::name:
+        case Column::reading:
+            return Heading{.column = Column::reading};
+        case Column::given_name:
+            return Heading{.column = Column::given_reading};
+        case Column::family_name:
+            return Heading{.column = Column::family_reading};
+        default:
+            return std::nullopt;
+    }
+}
+
 }  // namespace
 
 std::optional<Heading> recognize_heading(std::string_view text) {
@@ -82,13 +106,15 @@ std::optional<Heading> recognize_heading(std::string_view text) {
         return std::nullopt;
     }
     const NormalizedHeading heading = normalize_heading(text);
-    if (std::ranges::any_of(MEANINGFUL_REMARKS, [&](std::string_view word) {
-            return heading.remark.find(word) != std::string::npos;
-        })) {
+    const auto is_remarked = [&](std::string_view word) { return heading.remark.contains(word); };
+    if (std::ranges::any_of(SCALE_REMARKS, is_remarked)) {
         return std::nullopt;
     }
     for (const Spellings& spellings : SPELLINGS) {
         if (lists_word(spellings.words, heading.word)) {
+            if (std::ranges::any_of(READING_REMARKS, is_remarked)) {
+                return reading_heading(spellings.heading.column);
+            }
             return Heading{.column = spellings.heading.column,
                            .is_usual = spellings.heading.is_usual && heading.remark.empty()};
         }

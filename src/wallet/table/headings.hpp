@@ -8,7 +8,17 @@
 namespace otento::table {
 
 /// The meaning of a column.
-enum class Column { email, amount, name, given_name, family_name };
+enum class Column {
+    email,
+    amount,
+    name,
+    given_name,
+    family_name,
+    department,
+    reading,
+    given_reading,
+    family_reading
+};
 
 /// A recognized heading.
 struct Heading {

@@ -20,6 +20,18 @@ constexpr std::string_view ZIP_SIGNATURE = "PK\x03\x04";
 /// The signature of a compound file, which holds an .xls workbook or an encrypted .xlsx workbook.
 constexpr std::string_view COMPOUND_FILE_SIGNATURE = "\xd0\xcf\x11\xe0";
 
+constexpr Column OPTIONAL_COLUMNS[] = {Column::department, Column::reading, Column::given_reading,
+                                       Column::family_reading};
+
+/// The columns that can hold a name, either in one cell or in two.
+struct NameColumns {
+    Column full;
+    Column given;
+    Column family;
+};
+constexpr NameColumns WRITTEN_NAME{Column::name, Column::given_name, Column::family_name};
+constexpr NameColumns NAME_READING{Column::reading, Column::given_reading, Column::family_reading};
+
 const Cell* cell_in(const Row& row, size_t column) {
     const auto found = std::ranges::lower_bound(row.cells, column, {}, &Cell::column);
     return found == row.cells.end() || found->column != column ? nullptr : &*found;
@@ -85,6 +97,12 @@ class RecordCollector {
                                         trim_cell(cells[0]->text), trim_cell(cells[1]->text))};
             }
         }
+        // Of several optional columns with the same meaning, the first counts.
+        for (const Column column : OPTIONAL_COLUMNS) {
+            if (headings.contains(column)) {
+                columns_[column] = headings[column][0]->column;
+            }
+        }
         header_ = row;
         return !problem_;
     }
@@ -104,7 +122,9 @@ class RecordCollector {
         if (layout_ == Layout::payroll) {
             record.amount = text_of(row, Column::amount, record);
         } else {
-            record.name = name_of(row, record);
+            record.name = name_of(row, WRITTEN_NAME, record);
+            record.reading = name_of(row, NAME_READING, record);
+            record.department = text_of(row, Column::department, record);
         }
         record.is_total = std::ranges::none_of(row.cells, has_email_sign) &&
                           std::ranges::any_of(row.cells, is_total_label, &Cell::text);
@@ -121,7 +141,7 @@ class RecordCollector {
 
     /// Returns the row's text in a column. If the cell is unusable, sets the record's problem.
     std::string text_of(const Row& row, Column column, Record& record) const {
-        const Cell* cell = cell_in(row, columns_.at(column));
+        const Cell* cell = columns_.contains(column) ? cell_in(row, columns_.at(column)) : nullptr;
         if (cell == nullptr) {
             return {};
         }
@@ -143,13 +163,14 @@ class RecordCollector {
     }
 
     /// Returns the name, or joins its two parts in the order of their columns.
-    std::string name_of(const Row& row, Record& record) const {
-        if (columns_.contains(Column::name)) {
-            return text_of(row, Column::name, record);
+    std::string name_of(const Row& row, const NameColumns& name, Record& record) const {
+        if (columns_.contains(name.full) || !columns_.contains(name.given) ||
+            !columns_.contains(name.family)) {
+            return text_of(row, name.full, record);
         }
-        std::string first = text_of(row, Column::given_name, record);
-        std::string second = text_of(row, Column::family_name, record);
-        if (columns_.at(Column::family_name) < columns_.at(Column::given_name)) {
+        std::string first = text_of(row, name.given, record);
+        std::string second = text_of(row, name.family, record);
+        if (columns_.at(name.family) < columns_.at(name.given)) {
             std::swap(first, second);
         }
         return std::string(trim_cell(first + " " + second));

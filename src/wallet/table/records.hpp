@@ -21,10 +21,12 @@ enum class Layout { employees, payroll };
 struct Record {
     size_t line = 0;
     std::string email{};
-    std::string name{};     ///< The employee's name. It is empty in a payroll.
-    std::string amount{};   ///< The amount, for money::parse_amount(). Only a payroll has it.
-    bool is_total = false;  ///< True for a row such as "Total", which names no person.
-    std::string problem{};  ///< The reason why the row cannot be used, or an empty string.
+    std::string name{};        ///< The employee's name. It is empty in a payroll.
+    std::string department{};  ///< Empty unless a list of employees has this column.
+    std::string reading{};     ///< The reading of the name, if a list of employees has it.
+    std::string amount{};      ///< The amount, for money::parse_amount(). Only a payroll has it.
+    bool is_total = false;     ///< True for a row such as "Total", which names no person.
+    std::string problem{};     ///< The reason why the row cannot be used, or an empty string.
 };
 
 /// Returns the data rows below the header row. Skips title rows, empty rows, repeated header rows

@@ -1,0 +1,122 @@
+#include <wallet/directory/profiles.hpp>
+
+#include <wallet/directory/error_codes.hpp>
+#include <wallet/payments/employees.hpp>
+#include <wallet/payments/images.hpp>
+#include <wallet/payments/user_emails.hpp>
+#include <wallet/payments/user_text.hpp>
+
+namespace otento::directory {
+namespace {
+
+using payments::Error;
+using payments::Outcome;
+using payments::User;
+
+/// The number of departments that a search reads at a time.
+constexpr int64_t DEPARTMENT_BATCH = 1'000;
+
+constexpr std::string_view SELECT_DEPARTMENTS = R"(
+    SELECT department, count(*) FROM people WHERE department > $1 AND active = 1
+    GROUP BY department ORDER BY department LIMIT $2)";
+
+Outcome<void> check_department_change(sql::Database& database, const User& user) {
+    TRY(const bool managed, is_managed(database, user.id));
+    if (managed) {
+        return Err(Error(PROFILE_MANAGED,
+                         "your department comes from the company's directory; ask an "
+                         "administrator to change it there"));
+    }
+    return {};
+}
+
+/// Changes the reading and the department. The caller must have called lock_users().
+Outcome<void> change_indexed_fields(sql::Database& database, const User& before,
+                                    const ProfileChange& change) {
+    User after = before;
+    TRY(after.reading, payments::parse_reading(change.reading.value_or(before.reading)));
+    TRY(after.department,
+        payments::parse_department(change.department.value_or(before.department)));
+    if (after.department != before.department) {
+        TRY_VOID(check_department_change(database, before));
+    }
+    return payments::save_user_details(database, before, after);
+}
+
+Outcome<void> change_picture(sql::Database& database, const std::string& user_id,
+                             const std::string& base64) {
+    TRY(const auto rows,
+        database.run(database.locking("SELECT picture FROM people WHERE id = $1"), {user_id}));
+    TRY(const std::string hash,
+        payments::replace_image(database, "user " + user_id, rows[0].text(0), base64));
+    TRY_VOID(database.run("UPDATE people SET picture = $2 WHERE id = $1", {user_id, hash}));
+    return {};
+}
+
+}  // namespace
+
+Outcome<User> change_profile(sql::Database& database, const std::string& user_id,
+                             const ProfileChange& change) {
+    if (change.language && !change.language->empty() &&
+        !payments::language_from(*change.language)) {
+        return Err(Error(payments::INVALID_REQUEST, "the language must be en or ja"));
+    }
+    return sql::transact(database, [&]() -> Outcome<User> {
+        TRY(User user, find_profile(database, user_id));
+        // The lock makes the next search read all users again, so it is taken only for a change.
+        if (change.reading.value_or(user.reading) != user.reading ||
+            change.department.value_or(user.department) != user.department) {
+            TRY_VOID(payments::lock_users(database));
+            TRY(user, find_profile(database, user_id));
+            TRY_VOID(change_indexed_fields(database, user, change));
+        }
+        if (change.picture) {
+            TRY_VOID(change_picture(database, user.id, *change.picture));
+        }
+        if (change.language) {
+            TRY_VOID(database.run("UPDATE people SET language = $2 WHERE id = $1",
+                                  {user.id, *change.language}));
+        }
+        return find_profile(database, user.id);
+    });
+}
+
+Outcome<User> find_profile(sql::Database& database, const std::string& user_id) {
+    TRY(auto user, payments::find_user(database, user_id));
+    if (user && !user->merged_into.empty()) {
+        TRY(user, payments::find_user(database, user->merged_into));
+    }
+    if (!user || user->id == payments::TREASURY_ID) {
+        return Err(Error(payments::USER_NOT_FOUND, "no user has this ID"));
+    }
+    return *std::move(user);
+}
+
+Outcome<bool> is_managed(sql::Database& database, const std::string& user_id) {
+    TRY(const auto rows,
+        database.run(
+            "SELECT 1 FROM scim_users WHERE person = $1 AND EXISTS (SELECT 1 FROM scim_tokens)",
+            {user_id}));
+    return !rows.empty();
+}
+
+Outcome<std::vector<Department>> list_departments(sql::Database& database,
+                                                  const DepartmentQuery& query) {
+    const std::string form = payments::search_form(query.text);
+    const int64_t batch = form.empty() ? static_cast<int64_t>(query.limit) : DEPARTMENT_BATCH;
+    std::vector<Department> out;
+    for (std::string after = query.after;;) {
+        TRY(const auto rows, database.run(SELECT_DEPARTMENTS, {after, batch}));
+        for (const sql::Row& row : rows) {
+            after = row.text(0);
+            if (out.size() < query.limit && payments::search_form(after).contains(form)) {
+                out.push_back({.name = after, .users = static_cast<uint64_t>(row.number(1))});
+            }
+        }
+        if (out.size() == query.limit || std::ssize(rows) < batch) {
+            return out;
+        }
+    }
+}
+
+}  // namespace otento::directory

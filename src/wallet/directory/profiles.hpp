@@ -1,0 +1,41 @@
+// The details that users keep about themselves, and the list of departments.
+#pragma once
+
+#include <wallet/payments/users.hpp>
+
+namespace otento::directory {
+
+/// A user's change to their own profile. Fields without a value stay as they are.
+struct ProfileChange {
+    std::optional<std::string> reading{};
+    std::optional<std::string> department{};
+    std::optional<std::string> picture{};   ///< A picture in base64, or empty to remove it.
+    std::optional<std::string> language{};  ///< "en", "ja", or empty for the company's default.
+};
+/// Applies a change completely or not at all, and returns the updated user.
+[[nodiscard]] payments::Outcome<payments::User> change_profile(sql::Database& database,
+                                                               const std::string& user_id,
+                                                               const ProfileChange& change);
+
+/// Returns the user with this ID, or the account into which they were merged. Fails with
+/// USER_NOT_FOUND.
+[[nodiscard]] payments::Outcome<payments::User> find_profile(sql::Database& database,
+                                                             const std::string& user_id);
+/// Returns true if SCIM is enabled and provisions this user.
+[[nodiscard]] payments::Outcome<bool> is_managed(sql::Database& database,
+                                                 const std::string& user_id);
+
+struct Department {
+    std::string name{};
+    uint64_t users = 0;  ///< The number of enabled users.
+};
+struct DepartmentQuery {
+    std::string text{};   ///< Text that the name must contain, compared in search form.
+    std::string after{};  ///< The last name of the previous page.
+    size_t limit = 0;
+};
+/// Returns the departments that have enabled users, sorted by name.
+[[nodiscard]] payments::Outcome<std::vector<Department>> list_departments(
+    sql::Database& database, const DepartmentQuery& query);
+
+}  // namespace otento::directory

@@ -1,0 +1,76 @@
+#include <wallet/directory/scim_token.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/crypto/keccak.hpp>
+#include <wallet/directory/profiles.hpp>
+#include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/audit_log.hpp>
+
+namespace otento::directory {
+namespace {
+
+using payments::Outcome;
+using payments::User;
+
+/// The precision of the time of the last request, which spares most reads a write.
+constexpr int64_t TOKEN_USE_PRECISION_MS = 10'000;
+
+std::string hash_of_scim_token(std::string_view token) {
+    return to_hex(crypto::keccak256(bytes_of(token)));
+}
+
+}  // namespace
+
+Outcome<std::string> create_scim_token(sql::Database& database, const User& admin) {
+    return payments::transact_as_admin(database, [&]() -> Outcome<std::string> {
+        std::string token = "otento_scim_" + payments::new_id() + payments::new_id();
+        TRY_VOID(database.run("DELETE FROM scim_tokens"));
+        TRY_VOID(database.run(
+            "INSERT INTO scim_tokens(hash, person, created_ms, used_ms) VALUES ($1, $2, $3, 0)",
+            {hash_of_scim_token(token), admin.id, static_cast<int64_t>(payments::now_ms())}));
+        TRY_VOID(payments::record_audit_event(database, admin, "created a SCIM token"));
+        return token;
+    });
+}
+
+Outcome<void> delete_scim_token(sql::Database& database, const User& admin) {
+    return payments::transact_as_admin(database, [&]() -> Outcome<void> {
+        TRY(const auto deleted, database.run("DELETE FROM scim_tokens RETURNING hash"));
+        if (deleted.empty()) {
+            return {};
+        }
+        return payments::record_audit_event(database, admin, "disabled SCIM");
+    });
+}
+
+Outcome<std::optional<User>> use_scim_token(sql::Database& database, std::string_view token) {
+    const std::string hash = hash_of_scim_token(token);
+    TRY(const auto rows,
+        database.run("SELECT person, used_ms FROM scim_tokens WHERE hash = $1", {hash}));
+    if (rows.empty()) {
+        return std::optional<User>{};
+    }
+    const auto now = static_cast<int64_t>(payments::now_ms());
+    if (now - rows[0].number(1) >= TOKEN_USE_PRECISION_MS) {
+        TRY_VOID(database.run("UPDATE scim_tokens SET used_ms = $2 WHERE hash = $1", {hash, now}));
+    }
+    TRY(User creator, find_profile(database, rows[0].text(0)));
+    return std::optional(std::move(creator));
+}
+
+Outcome<ScimStatus> read_scim_status(sql::Database& database) {
+    TRY(const auto counts,
+        database.run(
+            "SELECT (SELECT count(*) FROM scim_users), (SELECT count(*) FROM scim_groups)"));
+    ScimStatus out{.users = static_cast<uint64_t>(counts[0].number(0)),
+                   .groups = static_cast<uint64_t>(counts[0].number(1))};
+    TRY(const auto rows, database.run("SELECT person, created_ms, used_ms FROM scim_tokens"));
+    if (!rows.empty()) {
+        TRY(out.creator, find_profile(database, rows[0].text(0)));
+        out.created_ms = static_cast<uint64_t>(rows[0].number(1));
+        out.last_request_ms = static_cast<uint64_t>(rows[0].number(2));
+    }
+    return out;
+}
+
+}  // namespace otento::directory
