@@ -1,7 +1,9 @@
 #include <wallet/directory/handlers.hpp>
 
+#include <wallet/api/balances.hpp>
 #include <wallet/directory/profiles.hpp>
 #include <wallet/directory/scim_token.hpp>
+#include <wallet/money/amount.hpp>
 
 namespace otento::directory {
 namespace {
@@ -16,6 +18,11 @@ constexpr std::string_view PROFILE_RESPONSE =
     "The user, with their language (empty for the company's default) and whether SCIM manages "
     "their department (field 'managed').";
 
+/// Removes the closing brace of the object that was just written, so that more members can follow.
+void reopen_object(jsonrpc::Writer& out) {
+    out.rollback({.size = out.size() - 1, .comma = true});
+}
+
 HandlerResult respond_with_profile(Request& request, const payments::User& user) {
     TRY(const bool managed, is_managed(request.database, user.id));
     jsonrpc::Writer out;
@@ -24,8 +31,7 @@ HandlerResult respond_with_profile(Request& request, const payments::User& user)
     } else {
         api::write_colleague(out, user);
     }
-    // Remove the closing brace, so that more members can follow.
-    out.rollback({.size = out.size() - 1, .comma = true});
+    reopen_object(out);
     out.key("language").string(user.language ? to_string(*user.language) : "");
     out.key("managed").boolean(managed);
     return api::json(out.end_object().take());
@@ -47,6 +53,24 @@ HandlerResult post_profile(Request& request) {
                                          .picture = field("picture"),
                                          .language = field("language")}));
     return respond_with_profile(request, user);
+}
+
+HandlerResult get_user_for_admin(Request& request) {
+    TRY(const auto user, payments::find_user(request.database, request.value("person")));
+    if (!user || user->id == payments::TREASURY_ID) {
+        return Err(payments::Error(payments::USER_NOT_FOUND, "no user has this ID"));
+    }
+    TRY(const bool managed, is_managed(request.database, user->id));
+    TRY(const api::Balances balances,
+        api::read_balances(request.context, request.database, user->address));
+    const unsigned decimals = request.context.coin.decimals;
+    jsonrpc::Writer out;
+    api::write_user(out, *user);
+    reopen_object(out);
+    out.key("balance").string(money::format_amount(balances.balance, decimals));
+    out.key("toGiveAway").string(money::format_amount(balances.allowance, decimals));
+    out.key("managed").boolean(managed);
+    return api::json(out.end_object().take());
 }
 
 HandlerResult get_departments(Request& request) {
@@ -97,7 +121,7 @@ HandlerResult post_scim_disable(Request& request) {
 
 }  // namespace
 
-std::vector<api::Route> directory_routes() {
+std::vector<api::Route> profile_routes() {
     return {
         {.method = "GET",
          .path = "/api/profile",
@@ -126,6 +150,19 @@ std::vector<api::Route> directory_routes() {
                     {"after", api::USER_CURSOR_FIELD, false}},
          .response_description = "One page of names, each with its number of enabled users.",
          .handler = get_departments},
+        {.method = "GET",
+         .path = "/api/admin/user",
+         .access = Access::admin,
+         .description = "Get a user, who may be disabled or merged, with their balance",
+         .fields = {{"person", "The user's ID"}},
+         .response_description = "The user with the fields 'balance', 'toGiveAway' and 'managed'.",
+         .handler = get_user_for_admin,
+         .reads_ledger = true},
+    };
+}
+
+std::vector<api::Route> scim_admin_routes() {
+    return {
         {.method = "GET",
          .path = "/api/admin/scim",
          .access = Access::admin,

@@ -21,13 +21,12 @@ constexpr std::string_view INSERT_USER_CHANGE = R"(
     VALUES ($1, $2, $3, $4, $5, $6))";
 
 // Finds coins that the user $1 with the ledger address $2 has received or is about to receive, and
-// proposals that concern the user.
+// merges that concern the user.
 constexpr std::string_view SELECT_ACCOUNT_USE = R"(
     SELECT 1 WHERE EXISTS (SELECT 1 FROM entries WHERE receiver = $2)
         OR EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND receiver = $1)
         OR EXISTS (SELECT 1 FROM admin_operations
                    WHERE state <> 'created' AND state = 'queued' AND person = $1)
-        OR EXISTS (SELECT 1 FROM proposals WHERE receiver = $1 OR kind = 'payroll')
         OR EXISTS (SELECT 1 FROM user_changes WHERE person = $1 AND kind <> 'address')
         OR EXISTS (SELECT 1 FROM user_changes WHERE target = $1)
         OR EXISTS (SELECT 1 FROM people WHERE merged_into = $1 AND merged_into <> ''))";
@@ -122,15 +121,18 @@ Outcome<void> store_address(sql::Database& database, const User& user, const std
 /// Returns true if one administrator may give an account an address that no other user has had.
 Outcome<bool> may_change_address_alone(sql::Database& database, const User& user,
                                        bool is_unclaimed) {
+    // An address attracts payrolls and roles, which the limit puts under two administrators.
+    TRY(const std::string limit, read_metadata(database, APPROVAL_LIMIT_KEY));
+    if (!limit.empty()) {
+        return false;
+    }
     if (is_unclaimed) {
         // The next login with the new address claims the account, so it must be worth nothing.
         TRY(const auto uses, database.run(SELECT_ACCOUNT_USE, {user.id, to_hex0x(user.address)}));
         return uses.empty() && user.role == Role::user;
     }
-    // The address does not open the account, but it attracts payrolls, which the limit controls.
-    TRY(const std::string limit, read_metadata(database, APPROVAL_LIMIT_KEY));
     TRY(const auto rows, database.run("SELECT rehired FROM people WHERE id = $1", {user.id}));
-    return limit.empty() && rows[0].number(0) == 0;
+    return rows[0].number(0) == 0;
 }
 
 }  // namespace
@@ -154,6 +156,12 @@ Outcome<User> change_department(sql::Database& database, const User& admin,
 
 Outcome<void> request_address_change(sql::Database& database, const User& admin, const User& user,
                                      const std::string& email) {
+    TRY_VOID(database.run(
+        "DELETE FROM user_changes WHERE kind = 'address' AND person = $1 AND target <> $2",
+        {user.id, email}));
+    if (user.email_trusted && user.email == email) {
+        return {};
+    }
     TRY(const auto holders, find_email_holders(database, email));
     const bool is_taken = std::ranges::any_of(holders, [&](const EmailHolder& holder) {
         return holder.user.id != user.id && holder.state != EmailState::unverified;
@@ -161,9 +169,6 @@ Outcome<void> request_address_change(sql::Database& database, const User& admin,
     TRY(const bool is_unclaimed, is_unclaimed_import(database, user.id));
     TRY(const bool is_harmless, may_change_address_alone(database, user, is_unclaimed));
     if (is_taken || !is_harmless) {
-        TRY_VOID(database.run(
-            "DELETE FROM user_changes WHERE kind = 'address' AND person = $1 AND target <> $2",
-            {user.id, email}));
         TRY_VOID(propose_user_change(database, {.proposer = admin, .user = user, .email = email}));
         return {};
     }

@@ -59,8 +59,9 @@ Outcome<void> record_active_change(sql::Database& database, const User& user) {
         TRY_VOID(database.run(statement, {user.id}));
     }
     if (!user.active) {
-        TRY_VOID(database.run("INSERT INTO leavers(person, at_ms) VALUES ($1, $2)",
-                              {user.id, static_cast<int64_t>(now_ms())}));
+        TRY_VOID(database.run(
+            "INSERT INTO leavers(person, at_ms) VALUES ($1, $2) ON CONFLICT DO NOTHING",
+            {user.id, static_cast<int64_t>(now_ms())}));
     }
     return {};
 }
