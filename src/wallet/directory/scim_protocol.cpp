@@ -113,15 +113,6 @@ class ScimParameters {
     std::optional<jsonrpc::Value> body_;
 };
 
-ScimResult<void> write_with_links(jsonrpc::Writer& out, const ScimContext& context,
-                                  Resource resource, const Selection& selection) {
-    if (selection.has(*find_target(*resource.type, resource.type->links).attribute)) {
-        TRY_VOID(load_links(context, resource));
-    }
-    write_resource(out, resource, selection);
-    return {};
-}
-
 jsonrpc::Writer begin_list() {
     jsonrpc::Writer out;
     out.begin_object().key("schemas");

@@ -217,6 +217,12 @@ bool Selection::has(const Attribute& attribute, const SubAttribute* part) const 
 }
 
 void write_resource(jsonrpc::Writer& out, const Resource& resource, const Selection& selection) {
+    write_resource_members(out.begin_object(), resource, selection);
+    out.end_object();
+}
+
+void write_resource_members(jsonrpc::Writer& out, const Resource& resource,
+                            const Selection& selection) {
     const auto is_written = [&](const Attribute& attribute) {
         return !resource.items(attribute.name).empty() && selection.has(attribute);
     };
@@ -231,7 +237,7 @@ void write_resource(jsonrpc::Writer& out, const Resource& resource, const Select
         std::ranges::any_of(resource.type->attributes, [&](const Attribute& attribute) {
             return attribute.origin == Origin::enterprise && is_written(attribute);
         });
-    out.begin_object().key("schemas").begin_array().string(resource.type->schema);
+    out.key("schemas").begin_array().string(resource.type->schema);
     if (has_extension) {
         out.string(ENTERPRISE_SCHEMA);
     }
@@ -242,7 +248,6 @@ void write_resource(jsonrpc::Writer& out, const Resource& resource, const Select
         write_all(true);
         out.end_object();
     }
-    out.end_object();
 }
 
 ScimResult<void> check_filter(const ResourceType& type, const Filter& filter) {

@@ -49,6 +49,9 @@ struct Selection {
     [[nodiscard]] bool has(const Attribute& attribute, const SubAttribute* part = nullptr) const;
 };
 void write_resource(jsonrpc::Writer& out, const Resource& resource, const Selection& selection);
+/// Writes a resource without the braces that enclose it.
+void write_resource_members(jsonrpc::Writer& out, const Resource& resource,
+                            const Selection& selection);
 
 /// Fails if a filter names an attribute that is neither stored nor ignored.
 [[nodiscard]] ScimResult<void> check_filter(const ResourceType& type, const Filter& filter);

@@ -14,6 +14,12 @@ namespace {
 
 constexpr std::string_view RESOURCE_COLUMNS = "r.id, r.document, r.created_ms, r.modified_ms";
 
+constexpr std::string_view SELECT_GROUPS = R"(
+    SELECT g.id, g.document FROM scim_members m JOIN scim_groups g ON g.id = m.group_id
+    WHERE m.member = $1 ORDER BY g.id)";
+constexpr std::string_view SELECT_MEMBERS =
+    "SELECT member FROM scim_members WHERE group_id = $1 ORDER BY member";
+
 /// An SQL condition with one parameter that all matches of a filter satisfy.
 struct RowCondition {
     std::string_view sql = "modified_ms >= $1";
@@ -50,6 +56,50 @@ Item link_to(const ScimContext& context, const ResourceType& type, const std::st
     out.emplace("value", id);
     out.emplace("$ref", fmt::format("{}{}/{}", context.base_url, type.endpoint, id));
     return out;
+}
+
+/// Adds a user's groups or a group's members to a resource.
+ScimResult<void> load_links(const ScimContext& context, Resource& resource) {
+    const bool is_user = resource.type == &USER_TYPE;
+    TRY(const auto rows,
+        context.database.run(is_user ? SELECT_GROUPS : SELECT_MEMBERS, {resource.text("id")}));
+    std::vector<Item> items;
+    items.reserve(rows.size());
+    for (const sql::Row& row : rows) {
+        items.push_back(link_to(context, is_user ? GROUP_TYPE : USER_TYPE, row.text(0)));
+        if (is_user) {
+            TRY(const Resource group, parse_document(GROUP_TYPE, row.text(1)));
+            items.back()["display"] = group.text(GROUP_TYPE.key);
+        }
+    }
+    resource.values[resource.type->links] = std::move(items);
+    return {};
+}
+
+/// Writes the attribute `members` straight from the rows, because a group may hold all users.
+ScimResult<void> write_group_members(jsonrpc::Writer& out, const ScimContext& context,
+                                     const std::string& id, const Selection& selection) {
+    TRY(const auto rows, context.database.run(SELECT_MEMBERS, {id}));
+    const Attribute& members = *find_target(GROUP_TYPE, GROUP_TYPE.links).attribute;
+    const bool has_value = selection.has(members, find_part(members, "value"));
+    const bool has_reference = selection.has(members, find_part(members, "$ref"));
+    std::string url = fmt::format("{}{}/", context.base_url, USER_TYPE.endpoint);
+    const size_t prefix_size = url.size();
+    out.key(members.name).begin_array();
+    for (const sql::Row& row : rows) {
+        url.resize(prefix_size);
+        url += row.text(0);
+        out.begin_object();
+        if (has_value) {
+            out.key("value").string(std::string_view(url).substr(prefix_size));
+        }
+        if (has_reference) {
+            out.key("$ref").string(url);
+        }
+        out.end_object();
+    }
+    out.end_array();
+    return {};
 }
 
 /// Returns the target of a comparison. `parent` is the attribute whose brackets enclose it, if any.
@@ -195,25 +245,18 @@ ScimResult<Resource> load_resource(const ScimContext& context, const ResourceTyp
     return resource_of_row(context, type, rows[0]);
 }
 
-ScimResult<void> load_links(const ScimContext& context, Resource& resource) {
-    constexpr std::string_view SELECT_GROUPS = R"(
-        SELECT g.id, g.document FROM scim_members m JOIN scim_groups g ON g.id = m.group_id
-        WHERE m.member = $1 ORDER BY g.id)";
-    constexpr std::string_view SELECT_MEMBERS =
-        "SELECT member FROM scim_members WHERE group_id = $1 ORDER BY member";
+ScimResult<void> write_with_links(jsonrpc::Writer& out, const ScimContext& context,
+                                  Resource resource, const Selection& selection) {
+    const Attribute& links = *find_target(*resource.type, resource.type->links).attribute;
     const bool is_user = resource.type == &USER_TYPE;
-    TRY(const auto rows,
-        context.database.run(is_user ? SELECT_GROUPS : SELECT_MEMBERS, {resource.text("id")}));
-    std::vector<Item> items;
-    items.reserve(rows.size());
-    for (const sql::Row& row : rows) {
-        items.push_back(link_to(context, is_user ? GROUP_TYPE : USER_TYPE, row.text(0)));
-        if (is_user) {
-            TRY(const Resource group, parse_document(GROUP_TYPE, row.text(1)));
-            items.back()["display"] = group.text(GROUP_TYPE.key);
-        }
+    if (is_user && selection.has(links)) {
+        TRY_VOID(load_links(context, resource));
     }
-    resource.values[resource.type->links] = std::move(items);
+    write_resource_members(out.begin_object(), resource, selection);
+    if (!is_user && selection.has(links)) {
+        TRY_VOID(write_group_members(out, context, resource.text("id"), selection));
+    }
+    out.end_object();
     return {};
 }
 

@@ -21,8 +21,9 @@ struct ScimContext {
 /// status 404 if it does not exist.
 [[nodiscard]] ScimResult<Resource> load_resource(const ScimContext& context,
                                                  const ResourceType& type, const std::string& id);
-/// Adds a user's groups or a group's members.
-[[nodiscard]] ScimResult<void> load_links(const ScimContext& context, Resource& resource);
+/// Writes a stored resource, with its groups or members if they are selected.
+[[nodiscard]] ScimResult<void> write_with_links(jsonrpc::Writer& out, const ScimContext& context,
+                                                Resource resource, const Selection& selection);
 
 struct ResourceQuery {
     std::optional<Filter> filter{};
