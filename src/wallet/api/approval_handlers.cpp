@@ -1,6 +1,7 @@
 // Handlers for the approval limit and for proposals that wait for a second administrator.
 #include <wallet/api/uploads.hpp>
 
+#include <wallet/api/features.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/approvals.hpp>
 
@@ -47,14 +48,44 @@ HandlerResult get_proposals(Request& request) {
         out.key("note").string(proposal.action.note);
         out.key("atMs").number(proposal.created_ms);
         out.key("mine").boolean(proposal.proposer_id == request.caller().id);
-        out.end_object();
+        TRY(const std::string description,
+            payments::describe_action(request.admin_context(), proposal.action));
+        out.key("description").string(description);
+        out.key("details").begin_object();
+        for (const auto& [name, value] : proposal.action.details) {
+            out.key(name).string(value);
+        }
+        out.end_object().end_object();
     }
     return json(out.end_array().take());
 }
 
+/// Returns the kind of proposal that a feature defines under this name, or null.
+const ProposalKind* find_proposal_kind(std::string_view name) {
+    for (const Feature& feature : features()) {
+        for (const ProposalKind& kind : feature.proposal_kinds) {
+            if (kind.name == name) {
+                return &kind;
+            }
+        }
+    }
+    return nullptr;
+}
+
 HandlerResult post_approval(Request& request) {
-    TRY(const auto submission,
-        payments::approve_proposal(request.admin_context(), request.value("id")));
+    const auto carry_out =
+        [&](const payments::AuditRecord& record) -> payments::Outcome<payments::Submission> {
+        if (const ProposalKind* kind = find_proposal_kind(record.action.kind)) {
+            return kind->carry_out(request, record);
+        }
+        return Err(payments::unknown_proposal_kind());
+    };
+    const std::string id = request.value("id");
+    TRY(const auto submission, payments::approve_proposal(request.admin_context(), id, carry_out));
+    TRY(const std::string name, payments::find_action_kind(request.database, id));
+    if (const ProposalKind* kind = find_proposal_kind(name)) {
+        return kind->respond(request, submission);
+    }
     if (!submission.payroll_name.empty()) {
         start_payroll_job(request);
         return respond_with_payroll(request, submission.payroll_name);
@@ -70,17 +101,18 @@ HandlerResult post_withdrawal(Request& request) {
 }  // namespace
 
 void add_approval_routes(std::vector<Route>& out) {
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/limit",
-                   .access = Access::admin,
-                   .description =
-                       "Set the most that one administrator may mint, burn, pay in payrolls and "
-                       "grant as allowances within 24 hours without approval",
-                   .fields = {{"amount", AMOUNT_FIELD}},
-                   .response_description =
-                       "The state 'done' if the new approval limit is in effect, or "
-                       "'proposed' if it is an increase that a second administrator must approve.",
-                   .handler = post_approval_limit});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/limit",
+         .access = Access::admin,
+         .description =
+             "Set the most that one administrator may mint, burn, reverse, pay in payrolls and "
+             "grant or schedule as allowances within 24 hours without approval",
+         .fields = {{"amount", AMOUNT_FIELD}},
+         .response_description =
+             "The state 'done' if the new approval limit is in effect, or "
+             "'proposed' if it is an increase that a second administrator must approve.",
+         .handler = post_approval_limit});
     out.push_back({.method = "GET",
                    .path = "/api/admin/usage",
                    .access = Access::admin,
@@ -95,8 +127,11 @@ void add_approval_routes(std::vector<Route>& out) {
                    .description = "List the proposals that await a second administrator",
                    .response_description =
                        "The proposals that await approval, oldest first. The kind is "
-                       "mint, burn, grant, payroll or limit. The field 'note' is the "
-                       "message of a mint or burn, or the name of a payroll batch.",
+                       "mint, burn, grant, payroll, limit, schedule, reversal or leaver. The field "
+                       "'note' is the "
+                       "message of a mint or burn, the reason for a reversal, or the name of a "
+                       "payroll batch. "
+                       "The field 'description' says what an approval does.",
                    .handler = get_proposals});
     out.push_back({.method = "POST",
                    .path = "/api/admin/approve",
@@ -106,8 +141,10 @@ void add_approval_routes(std::vector<Route>& out) {
                    .response_description =
                        "If the approved proposal is a mint, burn or allowance, the response is the "
                        "payment that carries it out. For a payroll, it is the batch. If it is a "
-                       "change of the approval "
-                       "limit, the response contains only the state 'done'.",
+                       "change of the approval limit or the allowance schedule, the response "
+                       "contains only the state 'done'. "
+                       "The burn of a leaver's coins becomes your own proposal if it exceeds your "
+                       "approval limit.",
                    .handler = post_approval});
     out.push_back({.method = "POST",
                    .path = "/api/admin/withdraw",

@@ -4,7 +4,22 @@
 #include <wallet/api/jobs.hpp>
 #include <wallet/api/routes.hpp>
 
+namespace otento::payments {
+struct AuditRecord;
+}  // namespace otento::payments
+
 namespace otento::api {
+
+/// A kind of proposal that a feature stores, and that /api/admin/approve carries out.
+struct ProposalKind {
+    std::string_view name;
+    /// Carries out an approved proposal, as payments::ProposalHandler describes.
+    payments::Outcome<payments::Submission> (*carry_out)(
+        Request& request, const payments::AuditRecord& record) = nullptr;
+    /// Responds to the approval, also if it is repeated.
+    HandlerResult (*respond)(Request& request,
+                             const payments::Submission& submission) = respond_to_submission;
+};
 
 struct Feature {
     std::vector<Route> routes{};
@@ -14,6 +29,7 @@ struct Feature {
     /// to it. It must authenticate the request itself. May be null.
     bool (*serve)(Context& context, const net::HttpRequest& http,
                   const net::HttpRespond& respond) = nullptr;
+    std::vector<ProposalKind> proposal_kinds{};
 };
 
 /// Sets the features of this process. Call it once, before any other function of this module.

@@ -29,6 +29,12 @@ constexpr std::string_view SELECT_UNCONFIRMED = R"(
     WHERE p.state = 'failed' AND p.created_ms >= $1 AND o.payment = p.id
     GROUP BY o.event, p.state, o.amount
     UNION ALL
+    SELECT o.event, p.state, o.amount, count(*), max(p.failure)
+    FROM payments p CROSS JOIN admin_operations o
+    WHERE p.category = 'reversal' AND p.kind <> 'bonus' AND p.state <> 'done'
+      AND p.state || '' = 'sending' AND p.signer <> 'office' AND o.payment = p.id
+    GROUP BY o.event, p.state, o.amount
+    UNION ALL
     SELECT event, state, amount, count(*), max(failure)
     FROM admin_operations WHERE state <> 'created' AND state IN ('queued', 'failed')
     GROUP BY state, event, amount)";

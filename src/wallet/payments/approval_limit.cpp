@@ -10,10 +10,12 @@ namespace {
 /// The contract stores an allowance in 192 bits.
 constexpr unsigned SUMMABLE_BITS = 192;
 
-// An administrator's use includes that of accounts that were merged into theirs.
+// An administrator's use includes that of accounts that were merged into theirs. It also includes
+// what the wallet did by itself, because any administrator may have caused that.
 constexpr std::string_view SELECT_COUNTED_ACTIONS = R"(
     SELECT d.id, d.action, d.amount, d.recipients FROM deeds d JOIN people p ON p.id = d.person
-    WHERE d.at_ms > $2 AND d.counted = 1 AND (p.id = $1 OR p.merged_into = $1))";
+    WHERE d.at_ms > $2 AND d.counted = 1
+      AND (p.id = $1 OR p.merged_into = $1 OR p.id = 'office'))";
 
 Outcome<std::optional<uint256>> read_approval_limit(sql::Database& database) {
     TRY(const std::string text, read_metadata(database, APPROVAL_LIMIT_KEY));

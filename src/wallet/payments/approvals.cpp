@@ -11,29 +11,6 @@
 namespace otento::payments {
 namespace {
 
-/// Derives an ID from the request, so that a retry with the same idempotency key finds the same
-/// proposal or audit event. The hash input must not change between releases.
-std::string make_request_id(const AdminContext& context, const Action& action,
-                            std::string_view selection) {
-    if (context.idempotency_key.empty()) {
-        return new_id();
-    }
-    const Hash hash = crypto::keccak256(bytes_of(fmt::format(
-        "{}\n{}\n{}\n{}\n{}{}{}", context.admin.id, context.idempotency_key, action.kind,
-        action.amount.to_decimal(), selection, action.note.empty() ? "" : "\n", action.note)));
-    return to_hex(BytesView(hash).first(16));
-}
-
-/// Returns the result of a request that was already proposed or carried out.
-Outcome<std::optional<Submission>> find_repeated_request(sql::Database& database,
-                                                         const std::string& id) {
-    TRY(const auto proposal, find_proposal(database, id));
-    if (proposal) {
-        return std::optional(Submission{.proposal_id = id});
-    }
-    return find_earlier_result(database, id);
-}
-
 /// Returns the payment requests for an action: one, or one for every RECIPIENTS_MAX allowances.
 std::vector<PaymentRequest> requests_for(Kind kind, const Action& action,
                                          std::span<const std::string> user_ids,
@@ -77,6 +54,22 @@ Outcome<std::vector<std::string>> take_existing(const AdminContext& context,
     return out;
 }
 
+/// Cancels the scheduled grants that are still queued and that would undo an administrator's own
+/// allowance or new period.
+Outcome<void> cancel_queued_grants(sql::Database& database, const PaymentRequest& request) {
+    if (request.kind == Kind::period) {
+        TRY_VOID(database.run("DELETE FROM allowance_queue"));
+    } else if (request.kind == Kind::grant) {
+        sql::Executions ids;
+        for (const std::string& id : request.users) {
+            ids.push_back({id});
+        }
+        TRY_VOID(
+            database.write_each("DELETE FROM allowance_queue WHERE person = $1", std::move(ids)));
+    }
+    return {};
+}
+
 /// Creates the payments of an action and records it in the audit log.
 Outcome<Submission> carry_out(const AdminContext& context, std::span<const PaymentRequest> requests,
                               AuditRecord record) {
@@ -85,6 +78,9 @@ Outcome<Submission> carry_out(const AdminContext& context, std::span<const Payme
     Submission out;
     std::vector<AdminOperation> operations;
     for (size_t i = 0; i < created.size(); ++i) {
+        if (created[i].state == Payment::State::sending) {
+            TRY_VOID(cancel_queued_grants(context.database, requests[i]));
+        }
         out.payment_ids.push_back(created[i].id);
         operations.push_back({.position = i,
                               .amount = requests[i].amount * uint256(requests[i].users.size()),
@@ -126,7 +122,8 @@ Outcome<Submission> approve_allowances(const AdminContext& context, AuditRecord 
                      record);
 }
 
-Outcome<Submission> carry_out_proposal(const AdminContext& context, const Proposal& proposal) {
+Outcome<Submission> carry_out_proposal(const AdminContext& context, const Proposal& proposal,
+                                       const ProposalHandler& other_kinds) {
     const Action& action = proposal.action;
     const AuditRecord record{.action = action,
                              .step = Step::approved,
@@ -144,12 +141,41 @@ Outcome<Submission> carry_out_proposal(const AdminContext& context, const Propos
     if (action.kind == to_string(Kind::grant)) {
         return approve_allowances(context, record);
     }
+    if (action.kind != to_string(Kind::mint) && action.kind != to_string(Kind::burn)) {
+        return other_kinds ? other_kinds(record) : Err(unknown_proposal_kind());
+    }
     const Kind kind = action.kind == to_string(Kind::mint) ? Kind::mint : Kind::burn;
     return carry_out(
         context, requests_for_proposal(kind, action, {&action.user_id, 1}, proposal.id), record);
 }
 
 }  // namespace
+
+Error unknown_proposal_kind() {
+    return Error(PROPOSAL_NOT_FOUND,
+                 "this release cannot carry out the proposal; upgrade otento-wallet or withdraw "
+                 "the proposal");
+}
+
+std::string make_request_id(const AdminContext& context, const Action& action,
+                            std::string_view selection) {
+    if (context.idempotency_key.empty()) {
+        return new_id();
+    }
+    const Hash hash = crypto::keccak256(bytes_of(fmt::format(
+        "{}\n{}\n{}\n{}\n{}{}{}", context.admin.id, context.idempotency_key, action.kind,
+        action.amount.to_decimal(), selection, action.note.empty() ? "" : "\n", action.note)));
+    return to_hex(BytesView(hash).first(16));
+}
+
+Outcome<std::optional<Submission>> find_repeated_request(sql::Database& database,
+                                                         const std::string& id) {
+    TRY(const auto proposal, find_proposal(database, id));
+    if (proposal) {
+        return std::optional(Submission{.proposal_id = id});
+    }
+    return find_earlier_result(database, id);
+}
 
 Outcome<Submission> submit_or_propose(const AdminContext& context, Kind kind, Action action,
                                       std::span<const std::string> user_ids,
@@ -204,7 +230,8 @@ Outcome<Submission> set_approval_limit(const AdminContext& context, const uint25
     });
 }
 
-Outcome<Submission> approve_proposal(const AdminContext& context, const std::string& id) {
+Outcome<Submission> approve_proposal(const AdminContext& context, const std::string& id,
+                                     const ProposalHandler& other_kinds) {
     // Read the proposal before waiting for the lock. An administrator who approves it at the same
     // time as another one then gets that result instead of an error.
     TRY(const auto seen, find_proposal(context.database, id));
@@ -226,8 +253,10 @@ Outcome<Submission> approve_proposal(const AdminContext& context, const std::str
             return Err(Error(SELF_APPROVAL,
                              "you cannot approve your own proposal; ask another administrator"));
         }
-        TRY(Submission out, carry_out_proposal(context, *proposal));
-        TRY_VOID(delete_proposal(context.database, id));
+        TRY(Submission out, carry_out_proposal(context, *proposal, other_kinds));
+        if (out.proposal_id.empty()) {
+            TRY_VOID(delete_proposal(context.database, id));
+        }
         return out;
     });
 }

@@ -34,15 +34,6 @@ constexpr std::string_view SELECT_AUDIT_EVENTS = R"(
            OR (d.search_text = '' AND replace(lower(d.deed), ' ', '') LIKE $3 ESCAPE '\'))
     ORDER BY d.at_ms DESC, d.id DESC LIMIT $4)";
 
-/// Returns "Name (address)", which tells namesakes apart, or the ID if no user has it.
-Outcome<std::string> user_label(sql::Database& database, const std::string& id) {
-    TRY(const auto user, find_user(database, id));
-    if (!user) {
-        return id;
-    }
-    return user->email.empty() ? user->name : fmt::format("{} ({})", user->name, user->email);
-}
-
 /// Replaces the user IDs in a description, as earlier releases wrote them, with names.
 Outcome<std::string> with_user_names(sql::Database& database, std::string_view text) {
     std::string out;
@@ -56,34 +47,6 @@ Outcome<std::string> with_user_names(sql::Database& database, std::string_view t
         out += word;
     }
     return out;
-}
-
-Outcome<std::string> describe_action(const AdminContext& context, const Action& action) {
-    const std::string amount = fmt::format(
-        "{} {}", money::format_amount(action.amount, context.coin.decimals), context.coin.symbol);
-    const std::string people =
-        fmt::format("{} {}", action.recipients, action.recipients == 1 ? "person" : "people");
-    const std::string& kind = action.kind;
-    if (kind == to_string(Kind::mint) || kind == to_string(Kind::burn)) {
-        TRY(const std::string user, user_label(context.database, action.user_id));
-        return fmt::format("{} {} {} {}{}", kind, amount,
-                           kind == to_string(Kind::mint) ? "for" : "from", user,
-                           action.note.empty() ? "" : fmt::format(", \"{}\"", action.note));
-    }
-    if (kind == to_string(Kind::grant)) {
-        return fmt::format("grant a bonus allowance of {} each to {}", amount, people);
-    }
-    if (kind == PAYROLL_ACTION || kind == UPLOAD_ACTION) {
-        return fmt::format("{} the payroll \"{}\": {} for {}",
-                           kind == UPLOAD_ACTION ? "upload" : "pay", action.note, amount, people);
-    }
-    if (kind == LIMIT_ACTION) {
-        return "set the approval limit to " + amount;
-    }
-    if (kind == IMPORT_ACTION) {
-        return fmt::format("import {}", people);
-    }
-    return kind == to_string(Kind::period) ? "start a new bonus period" : kind + " all payments";
 }
 
 Outcome<std::string> append_event(sql::Database& database, const User& admin,
@@ -153,6 +116,45 @@ uint256 Action::total() const {
     return kind == to_string(Kind::grant) ? amount * uint256(recipients) : amount;
 }
 
+Outcome<std::string> user_label(sql::Database& database, const std::string& id) {
+    TRY(const auto user, find_user(database, id));
+    if (!user) {
+        return id;
+    }
+    return user->email.empty() ? user->name : fmt::format("{} ({})", user->name, user->email);
+}
+
+Outcome<std::string> describe_action(const AdminContext& context, const Action& action) {
+    if (!action.description.empty()) {
+        return action.description;
+    }
+    const std::string amount = fmt::format(
+        "{} {}", money::format_amount(action.amount, context.coin.decimals), context.coin.symbol);
+    const std::string people =
+        fmt::format("{} {}", action.recipients, action.recipients == 1 ? "person" : "people");
+    const std::string& kind = action.kind;
+    if (kind == to_string(Kind::mint) || kind == to_string(Kind::burn)) {
+        TRY(const std::string user, user_label(context.database, action.user_id));
+        return fmt::format("{} {} {} {}{}", kind, amount,
+                           kind == to_string(Kind::mint) ? "for" : "from", user,
+                           action.note.empty() ? "" : fmt::format(", \"{}\"", action.note));
+    }
+    if (kind == to_string(Kind::grant)) {
+        return fmt::format("grant a bonus allowance of {} each to {}", amount, people);
+    }
+    if (kind == PAYROLL_ACTION || kind == UPLOAD_ACTION) {
+        return fmt::format("{} the payroll \"{}\": {} for {}",
+                           kind == UPLOAD_ACTION ? "upload" : "pay", action.note, amount, people);
+    }
+    if (kind == LIMIT_ACTION) {
+        return "set the approval limit to " + amount;
+    }
+    if (kind == IMPORT_ACTION) {
+        return fmt::format("import {}", people);
+    }
+    return kind == to_string(Kind::period) ? "start a new bonus period" : kind + " all payments";
+}
+
 Outcome<std::string> record_action(const AdminContext& context, const AuditRecord& record) {
     TRY(std::string description, describe_action(context, record.action));
     if (record.step == Step::proposed) {
@@ -191,6 +193,12 @@ Outcome<std::optional<Submission>> find_earlier_result(sql::Database& database,
         }
     }
     return rows.empty() ? std::nullopt : std::optional(std::move(out));
+}
+
+Outcome<std::string> find_action_kind(sql::Database& database, const std::string& request_id) {
+    TRY(const auto rows,
+        database.run("SELECT action FROM deeds WHERE request = $1 LIMIT 1", {request_id}));
+    return rows.empty() ? std::string() : rows[0].text(0);
 }
 
 Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int64_t limit,

@@ -20,6 +20,10 @@ struct Action {
     uint256 amount{};
     uint64_t recipients = 0;  ///< The number of people in a payroll, an import or an allowance.
     std::string note{};       ///< The message of a mint or burn, or the name of a payroll batch.
+    /// For a kind that another module defines, the words that follow "proposed to".
+    std::string description{};
+    /// For such a kind, the parameters that an approval needs. Only proposals store them.
+    std::map<std::string, std::string> details{};
 
     /// Returns the number of coins that the action creates, removes or allows users to create.
     [[nodiscard]] uint256 total() const;
@@ -38,6 +42,12 @@ struct AuditRecord {
     bool counts_against_limit = false;
     std::span<const AdminOperation> operations{};  ///< The contract calls that carry it out.
 };
+/// Returns an English description of an action, such as "start a new bonus period".
+[[nodiscard]] Outcome<std::string> describe_action(const AdminContext& context,
+                                                   const Action& action);
+/// Returns "Name (address)", which tells namesakes apart, or the ID if no user has it.
+[[nodiscard]] Outcome<std::string> user_label(sql::Database& database, const std::string& id);
+
 /// Appends an action of the context's administrator to the audit log, and returns the event's ID.
 [[nodiscard]] Outcome<std::string> record_action(const AdminContext& context,
                                                  const AuditRecord& record);
@@ -48,6 +58,10 @@ struct AuditRecord {
 /// Returns the payments of the action that was carried out for this request ID, if there is one.
 [[nodiscard]] Outcome<std::optional<Submission>> find_earlier_result(sql::Database& database,
                                                                      const std::string& request_id);
+
+/// Returns the kind of the action that was carried out for this request ID, or an empty string.
+[[nodiscard]] Outcome<std::string> find_action_kind(sql::Database& database,
+                                                    const std::string& request_id);
 
 /// One administrator action in the audit log.
 struct AuditEvent {

@@ -36,8 +36,9 @@ Hash reference_of(const Coin& coin, const User& caller, const PaymentRequest& re
 
 Bytes encode_contract_call(const Coin& coin, const User& caller, const PaymentRequest& request,
                            const std::vector<Address>& users, std::string_view salt) {
-    const Hash ref =
-        reference_of(coin, caller, request, users.empty() ? Address{} : users[0], salt);
+    const bool is_reversal = request.shared_by_admins && request.category == REVERSAL_CATEGORY;
+    const Hash ref = reference_of(coin, caller, request,
+                                  users.empty() || is_reversal ? Address{} : users[0], salt);
     Bytes out;
     switch (request.kind) {
         case Kind::transfer:
@@ -60,6 +61,9 @@ Bytes encode_contract_call(const Coin& coin, const User& caller, const PaymentRe
         case Kind::resume:
             out = coin::pause(request.kind == Kind::pause);
             break;
+    }
+    if (request.kind != Kind::bonus && !request.category.empty()) {
+        append(out, coin::short_text(request.category));
     }
     append(out, ref);
     return out;
@@ -103,12 +107,12 @@ Outcome<std::vector<std::optional<LostTransaction>>> find_lost_transactions(
 Outcome<void> store_lost_transactions(sql::Database& database,
                                       std::span<const LostTransaction> lost) {
     constexpr std::string_view INSERT = R"(
-        INSERT INTO lost_transactions(ref, sender, raw, block, log_index)
-        VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING)";
+        INSERT INTO lost_transactions(ref, sender, raw, block, log_index, tx)
+        VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING)";
     sql::Executions rows;
     for (const LostTransaction& one : lost) {
         rows.push_back({reference_in(one.call.data), to_hex0x(one.call.sender), to_hex0x(one.raw),
-                        one.block, one.log_index});
+                        one.block, one.log_index, to_hex0x(crypto::keccak256(one.raw))});
     }
     TRY_VOID(database.run_each(INSERT, std::move(rows)));
     return {};
@@ -126,6 +130,21 @@ Outcome<void> adopt_lost_transaction(sql::Database& database, const std::string&
         TRY_VOID(database.run("DELETE FROM lost_transactions WHERE ref = $1 AND sender = $2",
                               {reference_in(lost.call.data), to_hex0x(lost.call.sender)}));
         return {};
+    });
+}
+
+Outcome<std::string> recover_treasury_payment(sql::Database& database, const LostTransaction& lost,
+                                              Kind kind) {
+    constexpr std::string_view INSERT = R"(
+        INSERT INTO payments(id, person, once, wish, kind, receiver, amount, category, note, signer,
+                             nonce, raw, tx, state, failure, block, created_ms)
+        VALUES ($1, 'office', $2, '', $3, '', '0', '', '', 'office', 0, '', $1, 'sending', '', 0, $4))";
+    const std::string id = new_id();
+    return sql::transact(database, [&]() -> Outcome<std::string> {
+        TRY_VOID(database.run(INSERT, {id, "recovered " + id, std::string(to_string(kind)),
+                                       static_cast<int64_t>(now_ms())}));
+        TRY_VOID(adopt_lost_transaction(database, id, lost));
+        return id;
     });
 }
 

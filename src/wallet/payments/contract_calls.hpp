@@ -10,9 +10,14 @@
 
 namespace otento::payments {
 
+/// The category of a transfer or burn that reverses another payment. With a shared idempotency key,
+/// its reference depends only on that key, so it stays the same after accounts are merged.
+inline constexpr std::string_view REVERSAL_CATEGORY = "reversal";
+
 /// Returns the call data for a request. It ends with the payment's reference, which is derived from
 /// the idempotency key, so a request has the same reference after a database restore. The contract
 /// executes a transfer, mint or burn only once per reference, and ignores it in other calls.
+/// If a grant or a new period has a category, that text precedes the reference as one word.
 /// @param users  The addresses of the users that the request names.
 /// @param salt   Gives the request another reference if it is not empty.
 [[nodiscard]] Bytes encode_contract_call(const Coin& coin, const User& caller,
@@ -48,5 +53,9 @@ struct LostTransaction {
 /// Makes `lost` the transaction of the pending payment `id`, and marks that payment as done.
 [[nodiscard]] Outcome<void> adopt_lost_transaction(sql::Database& database, const std::string& id,
                                                    const LostTransaction& lost);
+/// Stores a lost transaction of the treasury as a successful payment, so that the wallet sends it
+/// again after a ledger restore. Returns the payment's ID.
+[[nodiscard]] Outcome<std::string> recover_treasury_payment(sql::Database& database,
+                                                            const LostTransaction& lost, Kind kind);
 
 }  // namespace otento::payments

@@ -220,7 +220,8 @@ class PaymentBatch {
         drafts = std::move(kept);
     }
 
-    /// Looks up the users that the requests name. A disabled user can only have coins burned.
+    /// Looks up the users that the requests name. A disabled user can only have coins burned or
+    /// an allowance removed.
     Outcome<void> encode_calls(const Drafts& drafts) {
         sql::Executions ids;
         for (const Draft* draft : drafts) {
@@ -233,11 +234,12 @@ class PaymentBatch {
         auto next = users.begin();
         for (Draft* draft : drafts) {
             const PaymentRequest& request = draft->request();
+            const bool takes_away = request.kind == Kind::burn ||
+                                    (request.kind == Kind::grant && request.amount.is_zero());
             std::vector<Address> addresses;
             for (const std::string& id : request.users) {
                 const std::vector<sql::Row>& rows = *next++;
-                if (rows.empty() || id == TREASURY_ID ||
-                    (rows[0].number(1) == 0 && request.kind != Kind::burn)) {
+                if (rows.empty() || id == TREASURY_ID || (rows[0].number(1) == 0 && !takes_away)) {
                     draft->result =
                         Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
                 } else if (id == draft->owner) {

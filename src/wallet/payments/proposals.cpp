@@ -11,12 +11,12 @@ namespace {
 
 constexpr std::string_view INSERT_PROPOSAL = R"(
     INSERT INTO proposals(id, person, kind, receiver, amount, at_ms, note, recipients,
-                          recipient_ids)
-    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9))";
+                          recipient_ids, description)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10))";
 
 constexpr std::string_view SELECT_PROPOSALS = R"(
     SELECT q.id, q.person, p.name, q.kind, q.receiver, q.amount, q.recipients, q.note, r.name,
-           r.email, q.at_ms
+           r.email, q.at_ms, q.description
     FROM proposals q
     LEFT JOIN people p ON p.id = q.person
     LEFT JOIN people r ON r.id = q.receiver )";
@@ -29,10 +29,31 @@ Proposal proposal_of(const sql::Row& row) {
                        .user_id = row.text(4),
                        .amount = stored_amount(row.text(5)),
                        .recipients = static_cast<uint64_t>(row.number(6)),
-                       .note = row.text(7)},
+                       .note = row.text(7),
+                       .description = row.text(11)},
             .receiver_name = row.text(8),
             .receiver_email = row.text(9),
             .created_ms = static_cast<uint64_t>(row.number(10))};
+}
+
+/// Returns the proposals in rows of SELECT_PROPOSALS, with their details.
+Outcome<std::vector<Proposal>> proposals_in(sql::Database& database,
+                                            const std::vector<sql::Row>& rows) {
+    std::vector<Proposal> out;
+    sql::Executions ids;
+    for (const sql::Row& row : rows) {
+        out.push_back(proposal_of(row));
+        ids.push_back({row.text(0)});
+    }
+    TRY(const auto details,
+        database.run_each("SELECT name, value FROM proposal_details WHERE proposal = $1",
+                          std::move(ids)));
+    for (size_t i = 0; i < out.size(); ++i) {
+        for (const sql::Row& row : details[i]) {
+            out[i].action.details.emplace(row.text(0), row.text(1));
+        }
+    }
+    return out;
 }
 
 }  // namespace
@@ -44,14 +65,20 @@ Outcome<Submission> store_proposal(const AdminContext& context, const std::strin
         INSERT_PROPOSAL,
         {id, context.admin.id, action.kind, action.user_id, action.amount.to_decimal(),
          static_cast<int64_t>(now_ms()), action.note, static_cast<int64_t>(action.recipients),
-         fmt::format("{}", fmt::join(recipient_ids, " "))}));
+         fmt::format("{}", fmt::join(recipient_ids, " ")), action.description}));
+    for (const auto& [name, value] : action.details) {
+        TRY_VOID(context.database.run(
+            "INSERT INTO proposal_details(proposal, name, value) VALUES ($1, $2, $3)",
+            {id, name, value}));
+    }
     TRY_VOID(record_action(context, {.action = action, .step = Step::proposed}));
     return Submission{.proposal_id = id};
 }
 
 Outcome<std::optional<Proposal>> find_proposal(sql::Database& database, const std::string& id) {
     TRY(const auto rows, database.run(std::string(SELECT_PROPOSALS) + "WHERE q.id = $1", {id}));
-    return rows.empty() ? std::nullopt : std::optional(proposal_of(rows[0]));
+    TRY(auto found, proposals_in(database, rows));
+    return found.empty() ? std::nullopt : std::optional(std::move(found[0]));
 }
 
 Outcome<std::vector<std::string>> proposal_recipients(sql::Database& database,
@@ -69,13 +96,12 @@ Outcome<std::vector<std::string>> proposal_recipients(sql::Database& database,
 
 Outcome<std::vector<Proposal>> list_proposals(sql::Database& database) {
     TRY(const auto rows, database.run(std::string(SELECT_PROPOSALS) + "ORDER BY q.at_ms"));
-    std::vector<Proposal> out;
-    std::ranges::transform(rows, std::back_inserter(out), proposal_of);
-    return out;
+    return proposals_in(database, rows);
 }
 
 Outcome<void> delete_proposal(sql::Database& database, const std::string& id) {
     TRY_VOID(database.run("DELETE FROM proposals WHERE id = $1", {id}));
+    TRY_VOID(database.run("DELETE FROM proposal_details WHERE proposal = $1", {id}));
     return {};
 }
 

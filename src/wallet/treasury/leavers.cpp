@@ -1,0 +1,247 @@
+#include <wallet/treasury/leavers.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/coin/abi.hpp>
+#include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/company.hpp>
+#include <wallet/payments/contract_calls.hpp>
+#include <wallet/treasury/error_codes.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::treasury {
+namespace {
+
+using payments::Payment;
+
+constexpr int64_t LEAVERS_PER_RUN = 10;
+/// The time after which a leaver who has a pending payment is checked again.
+constexpr uint64_t LEAVER_POLL_MS = 500;
+/// The wait after a failed burn. It doubles with each attempt, up to the maximum.
+constexpr uint64_t LEAVER_RETRY_MS = 1'000;
+constexpr int64_t LEAVER_RETRY_DOUBLINGS_MAX = 12;
+
+// A time beyond $2 shows that the clock was set back.
+constexpr std::string_view SELECT_DUE_LEAVERS = R"(
+    SELECT person, at_ms, attempts, payment FROM leavers WHERE due_ms <= $1
+    UNION ALL SELECT person, at_ms, attempts, payment FROM leavers WHERE due_ms > $2 LIMIT $3)";
+
+constexpr std::string_view SELECT_RETURNED_LEAVERS = R"(
+    SELECT q.id FROM proposals q CROSS JOIN people p
+    WHERE q.kind = 'leaver' AND p.id = q.receiver AND (p.active + 0 = 1 OR p.merged_into || '' <> ''))";
+
+constexpr std::string_view SELECT_PAYMENT_OF_LEAVER = R"(
+    SELECT 1 FROM payments WHERE state = 'sending' AND (signer || '' = $1 OR receiver || '' = $1) LIMIT 1)";
+
+/// A row of the table `leavers`.
+struct Leaver {
+    std::string user_id{};
+    /// Identifies this departure of the user. The contract executes one burn for each key.
+    std::string key{};
+    int64_t attempts = 0;
+    std::string payment_id{};
+};
+
+std::vector<sql::Value> due_leaver_values(uint64_t now_ms) {
+    const uint64_t wait_max_ms = LEAVER_RETRY_MS << LEAVER_RETRY_DOUBLINGS_MAX;
+    return {static_cast<int64_t>(now_ms), static_cast<int64_t>(now_ms + 2 * wait_max_ms),
+            LEAVERS_PER_RUN};
+}
+
+payments::PaymentRequest leaver_request(const Leaver& leaver, const uint256& amount) {
+    return {.kind = payments::Kind::burn,
+            .users = {leaver.user_id},
+            .amount = amount,
+            .idempotency_key = fmt::format("{}#{}", leaver.key, leaver.attempts + 1),
+            .shared_by_admins = true};
+}
+
+/// Returns the amount that this departure burned before the database was restored, if it did.
+Outcome<std::optional<uint256>> find_lost_burn(const AdminContext& context, const Leaver& leaver,
+                                               const User& user) {
+    TRY(const auto treasury, payments::find_user(context.database, payments::TREASURY_ID));
+    const payments::ContractCall call{
+        .sender = treasury.value_or(User{}).address,
+        .data = payments::encode_contract_call(context.coin, context.admin,
+                                               leaver_request(leaver, {}), {user.address}, "")};
+    TRY(const auto lost, payments::find_lost_transactions(context.database, {&call, 1}));
+    // The amount is the second argument, after a selector of four bytes.
+    return lost[0] ? coin::word_at(BytesView(lost[0]->call.data).subspan(4), 1) : std::nullopt;
+}
+
+Outcome<payments::Action> leaver_action(const AdminContext& context, const Leaver& leaver,
+                                        const uint256& amount) {
+    TRY(const std::string user, payments::user_label(context.database, leaver.user_id));
+    return payments::Action{
+        .kind = LEAVER_ACTION,
+        .user_id = leaver.user_id,
+        .amount = amount,
+        .recipients = 1,
+        .description = fmt::format("burn the balance of {} of the leaver {}",
+                                   with_symbol(context.coin, amount), user),
+        .details = {{"key", leaver.key}, {"attempts", std::to_string(leaver.attempts)}}};
+}
+
+/// Returns the use of the approval limit by the administrator who has the least left.
+Outcome<payments::LimitUsage> read_highest_usage(const Services& services) {
+    TRY(auto out,
+        payments::read_limit_usage(services.database, payments::TREASURY_ID, services.now_ms));
+    if (!out.limit) {
+        return out;
+    }
+    TRY(const auto admins,
+        services.database.run(
+            "SELECT DISTINCT person FROM deeds WHERE at_ms > $1 AND counted = 1",
+            {static_cast<int64_t>(services.now_ms - payments::APPROVAL_WINDOW_MS)}));
+    for (const sql::Row& admin : admins) {
+        TRY(const auto usage,
+            payments::read_limit_usage(services.database, admin.text(0), services.now_ms));
+        out.used = std::max(out.used, usage.used);
+    }
+    return out;
+}
+
+Outcome<void> forget_leaver(sql::Database& database, const Leaver& leaver) {
+    TRY_VOID(database.run("DELETE FROM leavers WHERE person = $1", {leaver.user_id}));
+    return {};
+}
+
+Outcome<void> postpone_leaver(const Services& services, const Leaver& leaver, uint64_t wait_ms) {
+    TRY_VOID(services.database.run(
+        "UPDATE leavers SET attempts = $2, payment = $3, due_ms = $4 WHERE person = $1",
+        {leaver.user_id, leaver.attempts, leaver.payment_id,
+         static_cast<int64_t>(services.now_ms + wait_ms)}));
+    return {};
+}
+
+Outcome<void> retry_leaver(const Services& services, Leaver leaver) {
+    leaver.payment_id.clear();
+    return postpone_leaver(
+        services, leaver, LEAVER_RETRY_MS << std::min(leaver.attempts, LEAVER_RETRY_DOUBLINGS_MAX));
+}
+
+/// Creates the burn, and records it or the signer's rejection in the audit log.
+Outcome<void> burn_for_leaver(const Services& services, Leaver leaver,
+                              payments::AuditRecord record) {
+    const AdminContext context = services.as_wallet();
+    const payments::PaymentRequest request = leaver_request(leaver, record.action.amount);
+    const auto created = payments::create_treasury_payments(
+        services.database, services.signer, services.coin, context.admin, {&request, 1});
+    if (!created && created.error().code == payments::DATABASE_ERROR) {
+        return Err(created.error());
+    }
+    ++leaver.attempts;
+    leaver.payment_id = created ? created->front().id : "";
+    const payments::AdminOperation operation{.amount = request.amount,
+                                             .payment_id = leaver.payment_id,
+                                             .failure = created ? "" : created.error().text};
+    record.operations = {&operation, 1};
+    TRY_VOID(payments::record_action(context, record));
+    return created ? postpone_leaver(services, leaver, LEAVER_POLL_MS)
+                   : retry_leaver(services, leaver);
+}
+
+Outcome<void> settle_leaver(const Services& services, const Leaver& leaver, bool burns) {
+    sql::Database& database = services.database;
+    const AdminContext context = services.as_wallet();
+    TRY(const auto user, payments::find_user(database, leaver.user_id));
+    if (!burns || !user || user->active || !user->merged_into.empty()) {
+        return forget_leaver(database, leaver);
+    }
+    TRY(const auto pending, database.run(SELECT_PAYMENT_OF_LEAVER, {user->id}));
+    if (!pending.empty()) {
+        return postpone_leaver(services, leaver, LEAVER_POLL_MS);
+    }
+    TRY(const auto earlier, payments::find_payment(database, leaver.payment_id));
+    if (earlier) {
+        return earlier->state == Payment::State::done ? forget_leaver(database, leaver)
+                                                      : retry_leaver(services, leaver);
+    }
+    TRY(const auto lost, find_lost_burn(context, leaver, *user));
+    TRY(const uint256 balance, read_available(database, *user));
+    if (!lost && balance.is_zero()) {
+        return forget_leaver(database, leaver);
+    }
+    TRY(const payments::Action action, leaver_action(context, leaver, lost.value_or(balance)));
+    TRY(const payments::LimitUsage usage, read_highest_usage(services));
+    if (!lost && !usage.allows(balance)) {
+        TRY_VOID(payments::store_proposal(context, payments::new_id(), action));
+        return forget_leaver(database, leaver);
+    }
+    return burn_for_leaver(
+        services, leaver,
+        {.action = action, .counts_against_limit = !lost && usage.limit.has_value()});
+}
+
+}  // namespace
+
+Outcome<bool> has_leaver_work(const Services& services) {
+    static const std::string QUERY = fmt::format("SELECT 1 WHERE EXISTS ({}) OR EXISTS ({})",
+                                                 SELECT_DUE_LEAVERS, SELECT_RETURNED_LEAVERS);
+    TRY(const auto rows, services.database.run(QUERY, due_leaver_values(services.now_ms)));
+    return !rows.empty();
+}
+
+Outcome<Progress> settle_leavers(const Services& services) {
+    sql::Database& database = services.database;
+    return payments::transact_as_admin(database, [&]() -> Outcome<Progress> {
+        // Without this lock, a user could be enabled again while their coins are being burned.
+        TRY_VOID(payments::lock_users(database));
+        TRY(const auto returned, database.run(SELECT_RETURNED_LEAVERS));
+        for (const sql::Row& row : returned) {
+            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), row.text(0)));
+        }
+        TRY(const payments::Company company, payments::read_company(database, services.coin));
+        TRY(const auto rows, database.run(SELECT_DUE_LEAVERS, due_leaver_values(services.now_ms)));
+        for (const sql::Row& row : rows) {
+            TRY_VOID(settle_leaver(services,
+                                   {.user_id = row.text(0),
+                                    .key = fmt::format("leaver {} {}", row.text(0), row.number(1)),
+                                    .attempts = row.number(2),
+                                    .payment_id = row.text(3)},
+                                   company.leaver_balance == payments::LeaverBalance::burn));
+        }
+        return Progress{.more = std::ssize(rows) == LEAVERS_PER_RUN};
+    });
+}
+
+Outcome<Submission> approve_leaver_burn(const AdminContext& context, payments::AuditRecord record) {
+    sql::Database& database = context.database;
+    const Leaver leaver{.user_id = record.action.user_id,
+                        .key = record.action.details["key"],
+                        .attempts = static_cast<int64_t>(
+                            payments::stored_amount(record.action.details["attempts"]).limbs[0])};
+    TRY(const auto user, payments::find_user(database, leaver.user_id));
+    if (!user || user->active || !user->merged_into.empty()) {
+        return Err(Error(PROPOSAL_OBSOLETE,
+                         "the user was enabled again or merged; withdraw the proposal"));
+    }
+    TRY(const auto lost, find_lost_burn(context, leaver, *user));
+    TRY(const uint256 balance, read_available(database, *user));
+    const uint256 amount = lost.value_or(std::min(balance, record.action.amount));
+    if (amount.is_zero()) {
+        return Err(Error(PROPOSAL_OBSOLETE, "the leaver has no coins left; withdraw the proposal"));
+    }
+    TRY(record.action, leaver_action(context, leaver, amount));
+    if (!lost && record.proposer_id == payments::TREASURY_ID) {
+        TRY(const auto usage,
+            payments::read_limit_usage(database, context.admin.id, payments::now_ms()));
+        if (!usage.allows(amount)) {
+            TRY_VOID(payments::delete_proposal(database, record.request_id));
+            return payments::store_proposal(context, record.request_id, record.action);
+        }
+        record.counts_against_limit = usage.limit.has_value();
+    }
+    const payments::PaymentRequest request = leaver_request(leaver, amount);
+    TRY(const auto created,
+        payments::create_treasury_payments(database, context.signer, context.coin, context.admin,
+                                           {&request, 1}));
+    const payments::AdminOperation operation{.amount = amount, .payment_id = created[0].id};
+    record.operations = {&operation, 1};
+    TRY_VOID(payments::record_action(context, record));
+    return Submission{.payment_ids = {created[0].id}};
+}
+
+}  // namespace otento::treasury

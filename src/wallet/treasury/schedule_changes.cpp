@@ -1,0 +1,200 @@
+#include <wallet/treasury/schedule_changes.hpp>
+
+#include <wallet/money/amount.hpp>
+#include <wallet/payments/approvals.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::treasury {
+namespace {
+
+using payments::Action;
+
+constexpr size_t OVERRIDE_DEPARTMENT_BYTES_MAX = 300;
+
+constexpr std::string_view UPSERT_OVERRIDE = R"(
+    INSERT INTO allowance_overrides(person, department, amount) VALUES ($1, $2, $3)
+    ON CONFLICT (person, department) DO UPDATE SET amount = excluded.amount)";
+
+constexpr std::string_view COUNT_DEPARTMENT = R"(
+    SELECT count(*) FROM people p WHERE p.department = $1 AND p.active = 1
+      AND NOT EXISTS (SELECT 1 FROM allowance_overrides WHERE person = p.id AND department = ''))";
+
+std::string detail_of(const Action& action, const std::string& name) {
+    const auto found = action.details.find(name);
+    return found == action.details.end() ? std::string() : found->second;
+}
+
+Outcome<void> apply_schedule(sql::Database& database, Interval interval, const uint256& amount) {
+    const uint64_t now = payments::now_ms();
+    TRY(Schedule schedule, read_schedule(database, now));
+    const bool was_off = schedule.interval == Interval::off;
+    schedule.set_interval(interval, now);
+    schedule.amount = amount;
+    schedule.retry_ms = 0;
+    if (was_off && interval != Interval::off && !schedule.is_due(now)) {
+        // Users who joined while the schedule was off have no allowance for the running period.
+        TRY_VOID(queue_all_users(database));
+    }
+    return write_schedule(database, schedule);
+}
+
+/// Makes the change that an action's details describe.
+Outcome<void> apply_change(const AdminContext& context, const Action& action) {
+    sql::Database& database = context.database;
+    const std::string user_id = detail_of(action, "user");
+    const std::string department = detail_of(action, "department");
+    if (detail_of(action, "amount").empty()) {
+        TRY_VOID(
+            database.run("DELETE FROM allowance_overrides WHERE person = $1 AND department = $2",
+                         {user_id, department}));
+        return {};
+    }
+    TRY(const uint256 amount,
+        payments::parse_coin_amount(context.coin, detail_of(action, "amount")));
+    if (const auto interval = interval_from(detail_of(action, "interval"))) {
+        return apply_schedule(database, *interval, amount);
+    }
+    TRY_VOID(database.run(UPSERT_OVERRIDE, {user_id, department, amount.to_decimal()}));
+    return {};
+}
+
+/// Applies or proposes a change once. `complete` adds the description, the number of users and the
+/// amount that counts against the limit.
+Outcome<Submission> submit_change(const AdminContext& context, Action action,
+                                  const std::function<Outcome<void>(Action&)>& complete) {
+    std::string selection;
+    for (const auto& [name, value] : action.details) {
+        selection += fmt::format("{}={}\n", name, value);
+    }
+    const std::string id = payments::make_request_id(context, action, selection);
+    return payments::transact_as_admin(context.database, [&]() -> Outcome<Submission> {
+        TRY(const auto repeated, payments::find_repeated_request(context.database, id));
+        if (repeated) {
+            return *repeated;
+        }
+        TRY_VOID(complete(action));
+        TRY(const auto usage,
+            payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
+        if (!usage.allows(action.amount)) {
+            return payments::store_proposal(context, id, action);
+        }
+        TRY_VOID(apply_change(context, action));
+        TRY_VOID(payments::record_action(
+            context,
+            {.action = action, .request_id = id, .counts_against_limit = usage.limit.has_value()}));
+        return Submission{};
+    });
+}
+
+Outcome<uint256> override_or(sql::Database& database, const Override& key, const uint256& other) {
+    TRY(const auto rows,
+        database.run("SELECT amount FROM allowance_overrides WHERE person = $1 AND department = $2",
+                     {key.user_id, key.department}));
+    return rows.empty() ? other : payments::stored_amount(rows[0].text(0));
+}
+
+Outcome<std::string> describe_override(const AdminContext& context, const Override& change) {
+    const std::string amount = with_symbol(context.coin, change.amount.value_or(uint256{}));
+    if (change.user_id.empty()) {
+        return change.amount ? fmt::format("set the allowance of the department \"{}\" to {} each",
+                                           change.department, amount)
+                             : fmt::format("remove the allowance override of the department \"{}\"",
+                                           change.department);
+    }
+    TRY(const std::string user, payments::user_label(context.database, change.user_id));
+    return change.amount ? fmt::format("set the allowance of {} to {}", user, amount)
+                         : fmt::format("remove the allowance override of {}", user);
+}
+
+Outcome<void> complete_override(const AdminContext& context, const Override& change,
+                                Action& action) {
+    sql::Database& database = context.database;
+    TRY(const Schedule schedule, read_schedule(database, payments::now_ms()));
+    uint256 fallback = schedule.amount;
+    if (change.user_id.empty()) {
+        TRY(const auto rows, database.run(COUNT_DEPARTMENT, {change.department}));
+        action.recipients = static_cast<uint64_t>(rows[0].number(0));
+    } else {
+        TRY(const auto user, payments::find_user(database, change.user_id));
+        if (!user || user->id == payments::TREASURY_ID || (!user->active && change.amount)) {
+            return Err(Error(payments::USER_NOT_FOUND, "the user does not exist or is disabled"));
+        }
+        TRY(fallback, override_or(database, {.department = user->department}, fallback));
+        action.recipients = 1;
+    }
+    TRY(const uint256 before, override_or(database, change, fallback));
+    if (const uint256 after = change.amount.value_or(fallback); after > before) {
+        // An empty department counts as one user, because users can be moved into it.
+        action.amount = after * uint256(std::max<uint64_t>(action.recipients, 1));
+    }
+    TRY(action.description, describe_override(context, change));
+    return {};
+}
+
+std::string describe_schedule(Interval interval, const std::string& amount) {
+    if (interval == Interval::off) {
+        return "turn the allowance schedule off";
+    }
+    return interval == Interval::weekly
+               ? fmt::format("renew allowances every week with a default of {}", amount)
+               : fmt::format("renew allowances every month with a default of {}", amount);
+}
+
+}  // namespace
+
+Outcome<Submission> change_schedule(const AdminContext& context, Interval interval,
+                                    const uint256& amount) {
+    TRY_VOID(payments::check_summable(amount));
+    const auto complete = [&](Action& action) -> Outcome<void> {
+        TRY(const Schedule before, read_schedule(context.database, payments::now_ms()));
+        TRY(const Budget budget, read_budget(context.database, amount));
+        action.recipients = budget.users;
+        // Another interval can bring the next renewal forward.
+        if (interval != Interval::off && (interval != before.interval || amount > before.amount)) {
+            action.amount = std::max(budget.total, amount);
+        }
+        action.description = describe_schedule(interval, with_symbol(context.coin, amount));
+        return {};
+    };
+    return submit_change(
+        context,
+        {.kind = SCHEDULE_ACTION,
+         .details = {{"interval", std::string(to_string(interval))},
+                     {"amount", money::format_amount(amount, context.coin.decimals)}}},
+        complete);
+}
+
+Outcome<Submission> change_override(const AdminContext& context, const Override& change) {
+    if (change.department.empty() == change.user_id.empty()) {
+        return Err(Error(payments::INVALID_REQUEST,
+                         "an override needs either the field 'department' or the field 'user'"));
+    }
+    if (change.department.size() > OVERRIDE_DEPARTMENT_BYTES_MAX) {
+        return Err(Error(payments::INVALID_REQUEST,
+                         fmt::format("the department's name is longer than {} bytes",
+                                     OVERRIDE_DEPARTMENT_BYTES_MAX)));
+    }
+    TRY_VOID(payments::check_summable(change.amount.value_or(uint256{})));
+    Action action{.kind = SCHEDULE_ACTION, .user_id = change.user_id};
+    if (change.user_id.empty()) {
+        action.details["department"] = change.department;
+    } else {
+        action.details["user"] = change.user_id;
+    }
+    action.details["amount"] =
+        change.amount ? money::format_amount(*change.amount, context.coin.decimals) : "";
+    return submit_change(context, std::move(action),
+                         [&](Action& out) { return complete_override(context, change, out); });
+}
+
+Outcome<Submission> approve_schedule_change(const AdminContext& context,
+                                            const payments::AuditRecord& record) {
+    TRY_VOID(apply_change(context, record.action));
+    TRY_VOID(payments::record_action(context, record));
+    return Submission{};
+}
+
+}  // namespace otento::treasury

@@ -1,0 +1,134 @@
+#include <wallet/treasury/schedule.hpp>
+
+#include <wallet/payments/company.hpp>
+#include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/treasury/grants.hpp>
+#include <wallet/treasury/renewal.hpp>
+#include <wallet/treasury/schedule_changes.hpp>
+
+namespace otento::treasury {
+namespace {
+
+constexpr uint64_t ONE_HOUR_MS = 3'600'000;
+
+cctz::time_zone zone_named(const std::string& name) {
+    return payments::Company{.time_zone = name}.zone();
+}
+
+TEST(Calendar, weeks_begin_on_monday_and_months_on_the_first) {
+    EXPECT_EQ(boundary_before(20270103, Interval::weekly), 20261228);
+    EXPECT_EQ(boundary_before(20270104, Interval::weekly), 20270104);
+    EXPECT_EQ(boundary_after(20270104, Interval::weekly), 20270111);
+    EXPECT_EQ(boundary_before(20280229, Interval::monthly), 20280201);
+    EXPECT_EQ(boundary_after(20261201, Interval::monthly), 20270101);
+}
+
+TEST(Calendar, a_day_without_midnight_begins_when_the_clocks_change) {
+    // Paraguay's clocks went from 00:00 to 01:00 on 1 October 2023, at 04:00 UTC.
+    const cctz::time_zone zone = zone_named("America/Asuncion");
+    const uint64_t begin_ms = midnight_ms(20231001, zone);
+    EXPECT_EQ(begin_ms, midnight_ms(20231001, cctz::utc_time_zone()) + 4 * ONE_HOUR_MS);
+    EXPECT_EQ(day_at(begin_ms, zone), 20231001);
+    EXPECT_EQ(day_at(begin_ms - 1, zone), 20230930);
+}
+
+class ScheduleTest : public payments::AdminFixture {
+  protected:
+    /// Runs the allowance job at this time until it rests, and confirms its payments.
+    void run_at(uint64_t now_ms) {
+        const Services services{*database, signer, coin, now_ms};
+        for (int runs = 0; *has_allowance_work(services); ++runs) {
+            ASSERT_LT(runs, 20);
+            ASSERT_TRUE(advance_allowances(services));
+            settle();
+        }
+    }
+    void set_zone(const std::string& name) {
+        ASSERT_TRUE(payments::write_company(*database, {.time_zone = name}));
+    }
+    int64_t count(const std::string& rows) {
+        return database->run("SELECT count(*) FROM " + rows)->front().number(0);
+    }
+    int64_t periods() { return count("payments WHERE kind = 'period' AND state = 'done'"); }
+    uint256 used_by(const User& admin) {
+        return payments::read_limit_usage(*database, admin.id, payments::now_ms())->used;
+    }
+
+    const uint64_t tokyo_march_ms = midnight_ms(20990301, zone_named("Asia/Tokyo"));
+    const uint64_t pacific_march_ms = midnight_ms(20990301, zone_named("America/Los_Angeles"));
+};
+
+TEST_F(ScheduleTest, a_later_time_zone_does_not_repeat_a_renewal) {
+    set_zone("Asia/Tokyo");
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
+    run_at(tokyo_march_ms);
+    set_zone("America/Los_Angeles");
+    run_at(tokyo_march_ms + ONE_HOUR_MS);
+    run_at(pacific_march_ms + ONE_HOUR_MS);
+    EXPECT_EQ(periods(), 1);
+}
+
+TEST_F(ScheduleTest, an_earlier_time_zone_does_not_renew_at_once) {
+    set_zone("America/Los_Angeles");
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
+    run_at(tokyo_march_ms);
+    set_zone("Asia/Tokyo");
+    run_at(tokyo_march_ms + ONE_HOUR_MS);
+    EXPECT_EQ(periods(), 1);
+    run_at(pacific_march_ms);
+    EXPECT_EQ(periods(), 2);
+}
+
+TEST_F(ScheduleTest, turning_it_off_and_on_ends_a_period_of_a_clock_that_was_far_ahead) {
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::weekly, uint256(10)));
+    run_at(tokyo_march_ms);
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::off, uint256(10)));
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::weekly, uint256(10)));
+    run_at(payments::now_ms() + 24 * ONE_HOUR_MS * 8);
+    EXPECT_EQ(periods(), 2);
+}
+
+TEST_F(ScheduleTest, a_failed_renewal_and_a_failed_grant_are_reported_and_repeated) {
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
+    uint64_t now_ms = tokyo_march_ms;
+    for (const char* kind : {"period", "grant"}) {
+        while (count(std::string("payments WHERE state = 'sending' AND kind = '") + kind + "'") ==
+               0) {
+            settle();
+            ASSERT_TRUE(advance_allowances({*database, signer, coin, now_ms}));
+        }
+        settle(kind);
+        run_at(now_ms);
+        EXPECT_EQ(read_schedule(*database, now_ms)->failure, kind);
+        now_ms += ALLOWANCE_RETRY_MS;
+    }
+    run_at(now_ms);
+    EXPECT_EQ(read_schedule(*database, now_ms)->failure, "");
+    EXPECT_EQ(periods(), 1);
+    EXPECT_EQ(count("events WHERE type = 'allowance.renewed' AND amount = '10'"), 5);
+}
+
+TEST_F(ScheduleTest, a_queued_grant_does_not_replace_a_manual_allowance) {
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
+    ASSERT_TRUE(advance_allowances({*database, signer, coin, tokyo_march_ms}));
+    ASSERT_TRUE(payments::grant_allowances(as(aoi, "manual"), {{jo.id}}, "50"));
+    run_at(tokyo_march_ms);
+    EXPECT_EQ(count("allowance_grants"), 4);
+}
+
+TEST_F(ScheduleTest, only_a_change_that_raises_allowances_counts_against_the_limit) {
+    ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(100)));
+    ASSERT_TRUE(change_override(as(aoi), {.user_id = jo.id, .amount = uint256(2)}));
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
+    EXPECT_EQ(used_by(aoi), uint256(2 + 42));
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(9)));
+    ASSERT_TRUE(change_override(as(aoi), {.user_id = kim.id, .amount = uint256(1)}));
+    EXPECT_EQ(used_by(aoi), uint256(44));
+    ASSERT_TRUE(change_override(as(aoi), {.user_id = jo.id}));
+    EXPECT_EQ(used_by(aoi), uint256(44 + 9));
+    EXPECT_EQ(change_schedule(as(aoi), Interval::weekly, uint256(9))->proposal_id, "");
+    EXPECT_NE(change_schedule(as(aoi), Interval::monthly, uint256(9))->proposal_id, "");
+}
+
+}  // namespace
+}  // namespace otento::treasury

@@ -1,0 +1,40 @@
+// What the module's rules work with.
+#pragma once
+
+#include <wallet/payments/admin_context.hpp>
+
+namespace otento::treasury {
+
+using payments::AdminContext;
+using payments::Error;
+using payments::Outcome;
+using payments::Submission;
+using payments::User;
+
+/// What one run of a background job works with. The objects must outlive it.
+struct Services {
+    sql::Database& database;
+    custody::Signer& signer;
+    const payments::Coin& coin;
+    uint64_t now_ms = 0;
+
+    /// Returns the context for an operation that the wallet performs by itself. The audit log
+    /// attributes it to the treasury account.
+    [[nodiscard]] AdminContext as_wallet() const;
+};
+
+/// The result of one run of a background job.
+struct Progress {
+    bool more = false;  ///< True if another run can continue at once.
+    /// The ID of a new payment whose result lets the job continue, or empty.
+    std::string awaited{};
+};
+
+/// Returns an amount with the coin's symbol, such as "12.50 SUN".
+[[nodiscard]] std::string with_symbol(const payments::Coin& coin, const uint256& amount);
+/// Returns the words of a text that single spaces separate.
+[[nodiscard]] std::vector<std::string> split_words(std::string_view text);
+/// Returns the indexed balance of a user's account, less its pending transfers and burns.
+[[nodiscard]] Outcome<uint256> read_available(sql::Database& database, const User& user);
+
+}  // namespace otento::treasury
