@@ -1,9 +1,33 @@
 #include <wallet/shop/feature.hpp>
 
+#include <wallet/shop/error_codes.hpp>
+#include <wallet/shop/handlers.hpp>
+#include <wallet/shop/redemptions.hpp>
+
 namespace otento::shop {
+namespace {
+
+Outcome<bool> run_redemption_job(api::Context& context, sql::Database& database) {
+    return settle_finished_redemptions(services_for(context, database));
+}
+
+}  // namespace
 
 api::Feature feature() {
-    return {};
+    api::Feature out{.jobs = {{.name = "redemptions", .run = run_redemption_job}},
+                     .errors = {{REWARD_NOT_FOUND, 404},
+                                {REWARD_SOLD_OUT, 409},
+                                {REWARD_PRICE_CHANGED, 409},
+                                {REDEMPTION_NOT_FOUND, 404},
+                                {REDEMPTION_STATUS_CONFLICT, 409},
+                                {PAYMENT_REQUEST_NOT_FOUND, 404},
+                                {PAYMENT_REQUEST_PAID, 409},
+                                {PAYMENT_REQUEST_CANCELED, 409},
+                                {TOO_MANY_PAYMENT_REQUESTS, 409}}};
+    add_reward_routes(out.routes);
+    add_redemption_routes(out.routes);
+    add_request_routes(out.routes);
+    return out;
 }
 
 }  // namespace otento::shop

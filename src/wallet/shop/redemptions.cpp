@@ -1,0 +1,406 @@
+// Transactions lock rows in this order: the redemption, the user, the treasury, the reward.
+#include <wallet/shop/redemptions.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/money/amount.hpp>
+#include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/company.hpp>
+#include <wallet/payments/contract_calls.hpp>
+#include <wallet/payments/events.hpp>
+#include <wallet/payments/merges.hpp>
+#include <wallet/payments/payment_rows.hpp>
+#include <wallet/payments/user_text.hpp>
+#include <wallet/shop/error_codes.hpp>
+#include <wallet/shop/rewards.hpp>
+
+#include <fmt/format.h>
+
+namespace otento::shop {
+namespace {
+
+// The starts of the messages in the user's history, which end with the reward's name.
+constexpr payments::Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
+constexpr payments::Wording REFUND_MESSAGE{"Refund: ", "特典の払い戻し："};
+
+/// One statement reads all of it, because the indexer confirms a payment and lowers the balance at
+/// once.
+constexpr std::string_view SELECT_SPENDABLE = R"(
+    SELECT 'balance', amount FROM balances WHERE address = $2
+    UNION ALL SELECT kind, amount FROM payments
+    WHERE state = 'sending' AND signer = $1 AND kind = 'transfer'
+    UNION ALL SELECT kind, amount FROM payments
+    WHERE state = 'sending' AND signer = 'office' AND kind = 'burn' AND receiver = $1)";
+
+constexpr std::string_view INSERT_REDEMPTION = R"(
+    INSERT INTO redemptions(id, person, idempotency_key, reward, reward_name, reward_emoji, price,
+                            note, payment, status, holds_item, refund_reference, created_ms)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, 'paying', $10, $11, $12))";
+
+constexpr std::string_view UPDATE_SETTLED = R"(
+    UPDATE redemptions SET status = $2, holds_item = $3, paid_ms = $4, refunded_ms = $5
+    WHERE id = $1)";
+
+constexpr std::string_view UPDATE_REFUND = R"(
+    UPDATE redemptions SET refund = $2, refund_attempts = refund_attempts + 1, refund_key = $3,
+                           refunded_by = $4, reason = $5
+    WHERE id = $1)";
+
+Services services_of(const payments::AdminContext& context) {
+    return {.database = context.database, .signer = context.signer, .coin = context.coin};
+}
+
+/// The payments of one redemption. Their references follow from its ID and its account's address.
+struct RedemptionTerms {
+    std::string id{};
+    User account{};
+    uint256 price{};
+
+    /// Returns the request for an attempt at the burn or the mint. Nobody can guess its idempotency
+    /// key and use it for another payment.
+    [[nodiscard]] payments::PaymentRequest request(const payments::Coin& coin, payments::Kind kind,
+                                                   int64_t attempt) const {
+        return {.kind = kind,
+                .users = {account.id},
+                .amount = price,
+                .category = std::string(REWARD_CATEGORY),
+                .idempotency_key = fmt::format(
+                    "reward {}#{}", derive_id(coin, {payments::to_string(kind), id}), attempt),
+                .shared_by_admins = true};
+    }
+    [[nodiscard]] Bytes call_data(const payments::Coin& coin, payments::Kind kind) const {
+        return payments::encode_contract_call(coin, {}, request(coin, kind, 1), {account.address},
+                                              "");
+    }
+};
+
+/// Returns a message for a user's history in the user's language.
+Outcome<std::string> history_message(const Services& services, const User& user,
+                                     const payments::Wording& start, const std::string& name) {
+    TRY(const auto company, payments::read_company(services.database, services.coin));
+    return std::string(start.in(user.language.value_or(company.language))) + name;
+}
+
+/// Creates a payment that the treasury account itself requests.
+Outcome<Payment> create_reward_payment(const Services& services,
+                                       const payments::PaymentRequest& request) {
+    TRY(User treasury, stored_user(services.database, payments::TREASURY_ID));
+    treasury.role = payments::Role::admin;
+    TRY(auto created, payments::create_treasury_payments(services.database, services.signer,
+                                                         services.coin, treasury, {&request, 1}));
+    return std::move(created.front());
+}
+
+/// Checks that the price does not exceed the balance minus the pending transfers and burns.
+Outcome<void> check_spendable(const Services& services, const Spending& spending,
+                              const uint256& price) {
+    TRY(const auto rows,
+        services.database.run(SELECT_SPENDABLE,
+                              {spending.user.id, to_hex0x(spending.user.address)}));
+    uint256 indexed;
+    uint256 pending;
+    for (const sql::Row& row : rows) {
+        uint256& sum = row.text(0) == "balance" ? indexed : pending;
+        sum = sum + payments::stored_amount(row.text(1));
+    }
+    const uint256 balance = spending.balance.value_or(indexed);
+    const uint256 available = balance - std::min(pending, balance);
+    if (price > available) {
+        return Err(Error(payments::INSUFFICIENT_FUNDS,
+                         fmt::format("insufficient funds: available balance is {} {}",
+                                     money::format_amount(available, services.coin.decimals),
+                                     services.coin.symbol)));
+    }
+    return {};
+}
+
+Outcome<void> check_order(const Services& services, const Spending& spending,
+                          const RewardOrder& order, const Reward& reward) {
+    if (spending.unavailable) {
+        return Err(*spending.unavailable);
+    }
+    if (!reward.active) {
+        return Err(reward_not_found());
+    }
+    if (reward.price != order.price) {
+        return Err(Error(REWARD_PRICE_CHANGED,
+                         fmt::format("the price of this reward has changed to {} {}",
+                                     money::format_amount(reward.price, services.coin.decimals),
+                                     services.coin.symbol)));
+    }
+    if (reward.stock == 0) {
+        return Err(Error(REWARD_SOLD_OUT, "this reward is sold out; choose another one"));
+    }
+    return check_spendable(services, spending, order.price);
+}
+
+/// Creates a redemption unless it exists. Call it in a transaction.
+Outcome<void> store_redemption(const Services& services, const Spending& spending,
+                               const RewardOrder& order, const RedemptionTerms& terms) {
+    sql::Database& database = services.database;
+    const User& user = spending.user;
+    const std::string signers[] = {user.id, payments::TREASURY_ID};
+    TRY(const auto accounts, payments::lock_accounts(database, signers));
+    TRY(const auto earlier,
+        database.run("SELECT id, note FROM redemptions WHERE person = $1 AND idempotency_key = $2",
+                     {user.id, spending.idempotency_key}));
+    if (!earlier.empty()) {
+        const bool is_same = earlier[0].text(0) == terms.id && earlier[0].text(1) == order.note;
+        return is_same ? Outcome<void>() : Err(payments::idempotency_key_reused());
+    }
+    TRY(const auto reward, lock_reward(database, order.reward_id));
+    if (!reward) {
+        return Err(reward_not_found());
+    }
+    // A user who paid before a database restore gets the redemption whatever has changed since.
+    const payments::ContractCall call{.sender = accounts[1].address,
+                                      .data = terms.call_data(services.coin, payments::Kind::burn)};
+    TRY(const auto lost, payments::find_lost_transactions(database, {&call, 1}));
+    if (!lost[0]) {
+        TRY_VOID(check_order(services, spending, order, *reward));
+    }
+    payments::PaymentRequest burn = terms.request(services.coin, payments::Kind::burn, 1);
+    TRY(burn.note, history_message(services, user, REDEMPTION_MESSAGE, reward->name));
+    TRY(const Payment payment, create_reward_payment(services, burn));
+    TRY(const bool holds_item, take_item(database, order.reward_id));
+    TRY_VOID(database.run(
+        INSERT_REDEMPTION,
+        {terms.id, user.id, spending.idempotency_key, order.reward_id, reward->name, reward->emoji,
+         order.price.to_decimal(), order.note, payment.id, int64_t{holds_item ? 1 : 0},
+         payments::reference_in(terms.call_data(services.coin, payments::Kind::mint)),
+         static_cast<int64_t>(payments::now_ms())}));
+    return {};
+}
+
+/// Creates the next attempt at the mint that refunds a locked redemption.
+Outcome<Payment> create_refund(const Services& services, const Redemption& redemption) {
+    sql::Database& database = services.database;
+    RedemptionTerms terms{.id = redemption.position.id, .price = redemption.price};
+    TRY_VOID(payments::lock_accounts(database, {&redemption.account_id, 1}));
+    TRY(terms.account, stored_user(database, redemption.account_id));
+    payments::PaymentRequest mint =
+        terms.request(services.coin, payments::Kind::mint, redemption.refund_attempts + 1);
+    TRY(mint.note,
+        history_message(services, redemption.user, REFUND_MESSAGE, redemption.reward_name));
+    if (terms.account.active) {
+        return create_reward_payment(services, mint);
+    }
+    // Another recipient would change the reference, so the coins go to the account that paid even
+    // if it is a merged duplicate. Only an enabled account can receive coins. No other transaction
+    // sees that this one enables it.
+    TRY_VOID(database.run("UPDATE people SET active = 1 WHERE id = $1", {terms.account.id}));
+    TRY(Payment payment, create_reward_payment(services, mint));
+    TRY_VOID(database.run("UPDATE people SET active = 0 WHERE id = $1", {terms.account.id}));
+    if (!terms.account.merged_into.empty()) {
+        TRY_VOID(payments::schedule_sweep(database, terms.account.id));
+    }
+    return payment;
+}
+
+Outcome<void> record_redemption_event(sql::Database& database, const Redemption& redemption,
+                                      std::string_view type, const std::string& actor_id) {
+    const bool is_for_admins = type == payments::REDEMPTION_CREATED;
+    return payments::record_event(database,
+                                  {.id = fmt::format("{} {}", type, redemption.position.id),
+                                   .type = std::string(type),
+                                   .user_id = is_for_admins ? "" : redemption.user.id,
+                                   .actor_id = actor_id,
+                                   .subject = redemption.position.id,
+                                   .amount = redemption.price,
+                                   .text = redemption.reward_name});
+}
+
+/// Locks a redemption and settles it. Call it in a transaction.
+Outcome<Redemption> lock_and_settle(const Services& services, const std::string& id) {
+    using enum RedemptionStatus;
+    sql::Database& database = services.database;
+    TRY(Redemption out, lock_redemption(database, id));
+    if (out.is_settled()) {
+        return out;
+    }
+    if (out.status() == refunded && (!out.refund || out.refund->state != Payment::State::done)) {
+        // The new payment takes over the lost transaction.
+        TRY(const Payment mint, create_refund(services, out));
+        TRY_VOID(database.run(UPDATE_REFUND,
+                              {id, mint.id, out.refund_key, out.refunded_by, out.reason}));
+        TRY(out, read_redemption(database, id));
+    }
+    const RedemptionStatus status = out.stored_status = out.status();
+    const auto now = static_cast<int64_t>(payments::now_ms());
+    if (out.paid_ms == 0 && out.payment.state == Payment::State::done) {
+        out.paid_ms = now;
+        TRY_VOID(record_redemption_event(database, out, payments::REDEMPTION_CREATED, out.user.id));
+    }
+    // After a ledger restore, a payment that was done can fail. The export treats it as refunded.
+    if (out.refunded_ms == 0 && out.paid_ms != 0 && (status == refunded || status == failed)) {
+        out.refunded_ms = now;
+    } else if (status == open || status == fulfilled) {
+        out.refunded_ms = 0;
+    }
+    if (status == refunded) {
+        TRY_VOID(
+            record_redemption_event(database, out, payments::REDEMPTION_REFUNDED, out.refunded_by));
+    }
+    if (out.holds_item && (status == refunded || status == failed)) {
+        out.holds_item = false;
+        TRY_VOID(return_item(database, out.reward_id));
+    }
+    TRY_VOID(database.run(UPDATE_SETTLED,
+                          {id, std::string(to_string(status)), int64_t{out.holds_item ? 1 : 0},
+                           out.paid_ms, out.refunded_ms}));
+    return out;
+}
+
+/// Fails unless the treasury has burned the redemption's price and has not returned it.
+Outcome<void> check_paid(sql::Database& database, const Redemption& redemption) {
+    if (redemption.payment.state != Payment::State::done) {
+        return Err(Error(REDEMPTION_STATUS_CONFLICT,
+                         "this redemption is not paid: its payment is pending or has failed"));
+    }
+    TRY(const auto reversals,
+        database.run("SELECT 1 FROM reversals WHERE tx = $1 AND state <> 'failed'",
+                     {redemption.payment.transaction}));
+    if (!reversals.empty() || redemption.status() == RedemptionStatus::refunding ||
+        redemption.status() == RedemptionStatus::refunded) {
+        return Err(Error(REDEMPTION_STATUS_CONFLICT,
+                         "the coins of this redemption have already been returned"));
+    }
+    return {};
+}
+
+Outcome<Page<Redemption>> settled_page(const Services& services, std::vector<Redemption> all,
+                                       size_t limit) {
+    Page<Redemption> out = page_of(std::move(all), limit);
+    for (Redemption& one : out.items) {
+        if (!one.is_settled()) {
+            TRY(one, settle_redemption(services, one.position.id));
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+Outcome<Redemption> redeem(const Services& services, const Spending& spending,
+                           const RewardOrder& order) {
+    TRY_VOID(check_idempotency_key(spending.idempotency_key));
+    TRY_VOID(check_length("note", order.note, NOTE_CHARACTERS_MAX));
+    const RedemptionTerms terms{
+        .id = derive_id(services.coin, {"redemption", spending.user.id, spending.idempotency_key,
+                                        order.reward_id, order.price.to_decimal()}),
+        .account = spending.user,
+        .price = order.price};
+    TRY_VOID(sql::transact(services.database,
+                           [&] { return store_redemption(services, spending, order, terms); }));
+    return settle_redemption(services, terms.id);
+}
+
+Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
+                                       const std::string& id) {
+    sql::Database& database = context.database;
+    return payments::transact_as_admin(database, [&]() -> Outcome<Redemption> {
+        TRY(const Redemption redemption, lock_and_settle(services_of(context), id));
+        TRY_VOID(check_paid(database, redemption));
+        if (redemption.fulfilled_ms == 0) {
+            TRY_VOID(database.run(
+                "UPDATE redemptions SET status = 'fulfilled', fulfilled_ms = $2 WHERE id = $1",
+                {id, static_cast<int64_t>(payments::now_ms())}));
+            TRY_VOID(record_redemption_event(database, redemption, payments::REDEMPTION_FULFILLED,
+                                             context.admin.id));
+            TRY_VOID(payments::record_audit_event(
+                database, context.admin,
+                fmt::format("fulfilled the redemption of \"{}\" by {}", redemption.reward_name,
+                            redemption.user.id)));
+        }
+        return read_redemption(database, id);
+    });
+}
+
+Outcome<Redemption> refund_redemption(const payments::AdminContext& context,
+                                      const RefundOrder& order) {
+    const Services services = services_of(context);
+    const std::string& id = order.redemption_id;
+    const std::string reason(payments::trim_spaces(order.reason));
+    TRY_VOID(check_idempotency_key(context.idempotency_key));
+    TRY_VOID(check_length("reason", reason, NOTE_CHARACTERS_MAX));
+    if (reason.empty()) {
+        return Err(Error(payments::INVALID_REQUEST, "a refund needs a reason"));
+    }
+    return payments::transact_as_admin(context.database, [&]() -> Outcome<Redemption> {
+        TRY(Redemption redemption, lock_and_settle(services, id));
+        if (redemption.refund && (redemption.refund->state != Payment::State::failed ||
+                                  redemption.refund_key == context.idempotency_key)) {
+            return redemption;
+        }
+        TRY_VOID(check_paid(context.database, redemption));
+        if (!redemption.user.active) {
+            return Err(Error(payments::USER_NOT_FOUND,
+                             "cannot refund the redemption because its user is disabled; enable "
+                             "the account first"));
+        }
+        TRY(const Payment mint, create_refund(services, redemption));
+        TRY_VOID(context.database.run(
+            UPDATE_REFUND, {id, mint.id, context.idempotency_key, context.admin.id, reason}));
+        // A refund only undoes a burn, so it does not count against the approval limit.
+        const payments::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
+        TRY_VOID(payments::record_action(
+            context, {.action = {.kind = std::string(payments::to_string(mint.kind)),
+                                 .user_id = redemption.user.id,
+                                 .amount = redemption.price,
+                                 .recipients = 1,
+                                 .note = fmt::format("{} ({})", mint.note, reason)},
+                      .operations = {&operation, 1}}));
+        return lock_and_settle(services, id);
+    });
+}
+
+Outcome<Redemption> settle_redemption(const Services& services, const std::string& id) {
+    TRY(Redemption stored, read_redemption(services.database, id));
+    if (stored.is_settled()) {
+        return stored;
+    }
+    return sql::transact(services.database, [&] { return lock_and_settle(services, id); });
+}
+
+Outcome<bool> settle_finished_redemptions(const Services& services) {
+    TRY(const auto ids, find_finished_redemptions(services.database));
+    for (const std::string& id : ids) {
+        TRY_VOID(settle_redemption(services, id));
+    }
+    return !ids.empty();
+}
+
+Outcome<Page<Redemption>> list_own_redemptions(const Services& services, const User& user,
+                                               const PageQuery& query) {
+    TRY(const auto accounts, account_ids(services.database, user));
+    std::vector<Redemption> all;
+    for (const std::string& account : accounts) {
+        std::vector<sql::Value> values = newest_first_values(query);
+        values.emplace_back(account);
+        TRY(auto some,
+            select_redemptions(services.database, fmt::format("r.person = $4 AND {}", NEWEST_FIRST),
+                               std::move(values)));
+        std::ranges::move(some, std::back_inserter(all));
+    }
+    sort_newest_first(all);
+    return settled_page(services, std::move(all), query.limit);
+}
+
+Outcome<Page<Redemption>> list_redemptions(const Services& services,
+                                           std::optional<RedemptionStatus> status,
+                                           const PageQuery& query) {
+    std::vector<sql::Value> values = newest_first_values(query);
+    if (status) {
+        values.emplace_back(std::string(to_string(*status)));
+    }
+    TRY(auto all,
+        select_redemptions(services.database,
+                           fmt::format("{}{}", status ? "r.status = $4 AND " : "", NEWEST_FIRST),
+                           std::move(values)));
+    TRY(Page<Redemption> out, settled_page(services, std::move(all), query.limit));
+    std::erase_if(out.items,
+                  [&](const Redemption& one) { return status && one.status() != *status; });
+    return out;
+}
+
+}  // namespace otento::shop

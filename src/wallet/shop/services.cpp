@@ -1,0 +1,81 @@
+#include <wallet/shop/services.hpp>
+
+#include <common/base/hex.hpp>
+#include <common/crypto/keccak.hpp>
+#include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/payment_rows.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::shop {
+namespace {
+
+constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
+constexpr size_t ID_BYTES = 16;
+
+}  // namespace
+
+std::string derive_id(const payments::Coin& coin, std::initializer_list<std::string_view> parts) {
+    std::string text = "shop\n" + coin.reference_secret;
+    for (const std::string_view part : parts) {
+        text += fmt::format("\n{}\n{}", part.size(), part);
+    }
+    const Hash hash = crypto::keccak256(bytes_of(text));
+    return to_hex(BytesView(hash).first(ID_BYTES));
+}
+
+Outcome<void> check_idempotency_key(std::string_view key) {
+    if (key.empty() || key.size() > IDEMPOTENCY_KEY_BYTES_MAX || !payments::is_storable_text(key)) {
+        return Err(Error(payments::IDEMPOTENCY_KEY_REQUIRED,
+                         "this request needs an Idempotency-Key header of 1 to 100 bytes"));
+    }
+    return {};
+}
+
+Outcome<void> check_length(std::string_view name, std::string_view text, size_t max) {
+    const auto is_lead_byte = [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; };
+    if (static_cast<size_t>(std::ranges::count_if(text, is_lead_byte)) > max) {
+        return Err(Error(payments::INVALID_REQUEST,
+                         fmt::format("the field '{}' is longer than {} characters", name, max)));
+    }
+    return {};
+}
+
+Outcome<void> check_amount(const uint256& amount) {
+    if (amount.is_zero()) {
+        return Err(Error(payments::INVALID_AMOUNT, "the amount must be greater than zero"));
+    }
+    return payments::check_summable(amount);
+}
+
+std::optional<Payment::State> payment_state_from(std::string_view name) noexcept {
+    using enum Payment::State;
+    for (const Payment::State state : {sending, done, failed}) {
+        if (name == payments::to_string(state)) {
+            return state;
+        }
+    }
+    return std::nullopt;
+}
+
+Outcome<User> stored_user(sql::Database& database, const std::string& id) {
+    TRY(auto user, payments::find_user(database, id));
+    if (!user) {
+        return Err(Error(payments::INTERNAL_ERROR,
+                         "an account is missing from the database; check it for lost rows"));
+    }
+    return *std::move(user);
+}
+
+Outcome<std::vector<std::string>> account_ids(sql::Database& database, const User& user) {
+    TRY(const auto duplicates, payments::merged_accounts(database, user.id));
+    std::vector<std::string> out{user.id};
+    for (const User& duplicate : duplicates) {
+        out.push_back(duplicate.id);
+    }
+    return out;
+}
+
+}  // namespace otento::shop
