@@ -46,6 +46,11 @@ constexpr std::string_view UPDATE_REFUND = R"(
                            refunded_by = $4, reason = $5
     WHERE id = $1)";
 
+/// With "status = $4", PostgreSQL would search for a rare status in the index of all redemptions.
+constexpr std::string_view NEWEST_FIRST_WITH_STATUS = R"(
+    r.status >= $4 AND (r.status, r.created_ms, r.id) < ($4, $1, $2)
+    ORDER BY r.status DESC, r.created_ms DESC, r.id DESC LIMIT $3)";
+
 Services services_of(const payments::AdminContext& context) {
     return {.database = context.database, .signer = context.signer, .coin = context.coin};
 }
@@ -394,8 +399,7 @@ Outcome<Page<Redemption>> list_redemptions(const Services& services,
         values.emplace_back(std::string(to_string(*status)));
     }
     TRY(auto all,
-        select_redemptions(services.database,
-                           fmt::format("{}{}", status ? "r.status = $4 AND " : "", NEWEST_FIRST),
+        select_redemptions(services.database, status ? NEWEST_FIRST_WITH_STATUS : NEWEST_FIRST,
                            std::move(values)));
     TRY(Page<Redemption> out, settled_page(services, std::move(all), query.limit));
     std::erase_if(out.items,
