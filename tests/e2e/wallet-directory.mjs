@@ -58,7 +58,6 @@ await suite("the wallet's directory", async () => {
     const [aoi, emi, kaze] = await Promise.all(['Aoi', 'Emi', 'Kaze'].map((name) => wallet.person(name)));
     const account = ({ id }) => aoi.get(`/api/admin/user?person=${id}`);
     const search = async (text) => (await aoi.get(`/api/users?find=${encodeURIComponent(text)}`)).map(({ name }) => name);
-    const leavers = async () => (await wallet.sql('SELECT person FROM leavers')).flat();
     const proposalFor = async ({ id }) => (await aoi.get('/api/admin/user-changes')).find(({ user }) => user.id === id);
     const settle = (path, body, key = randomUUID()) =>
         until(`${path} is confirmed`, async () => (await aoi.post(path, body, key)).state === 'done');
@@ -100,16 +99,21 @@ await suite("the wallet's directory", async () => {
         assert.deepEqual((await emi.get('/api/departments?find=ＡＬＥ')).items, [{ name: 'Sales', users: 1 }]);
     });
 
+    step('a user cannot join or leave a department that has its own allowance', async () => {
+        await aoi.post('/api/admin/allowance-overrides', { department: 'Sales', amount: '500' }, randomUUID());
+        await assert.rejects(emi.post('/api/profile', { department: 'Sales' }), { status: 409 });
+        await assert.rejects(kaze.post('/api/profile', { department: '' }), { status: 409 });
+        assert.equal((await kaze.post('/api/profile', { department: 'Sales', reading: 'かぜ' })).reading, 'かぜ');
+    });
+
     step('a disabled user loses sessions, tokens and chat links for good', async () => {
         const fuyu = await wallet.person('Fuyu');
         const program = fuyu.program((await fuyu.post('/api/tokens', { name: 'bot', scopes: ['read'] })).token);
         await wallet.sql(`INSERT INTO chats(account, person) VALUES ('T U', '${fuyu.id}')`);
         await program.get('/api/profile');
         await aoi.post('/api/admin/user', { person: fuyu.id, active: false });
-        assert.deepEqual(await leavers(), [fuyu.id]);
         assert.deepEqual(await wallet.sql('SELECT person FROM chats'), []);
         await aoi.post('/api/admin/user', { person: fuyu.id, active: true });
-        assert.deepEqual(await leavers(), []);
         for (const client of [fuyu, program]) await assert.rejects(client.get('/api/profile'), { status: 403 });
     });
 
@@ -150,7 +154,6 @@ await suite("the wallet's directory", async () => {
         assert.deepEqual([await search('鈴木'), (await account({ id })).department], [['鈴木 花'], '総務部']);
         assert.equal((await setActive({ id }, 'False')).active, false);
         await assert.rejects(hana.get('/api/profile'), { status: 403 });
-        assert.ok((await leavers()).includes(id));
     });
 
     step('a provisioned user shares one account with their login or import, also after a restart', async () => {
@@ -209,6 +212,15 @@ await suite("the wallet's directory", async () => {
         const successor = await provision('fay', { [ENTERPRISE]: { employeeNumber: '2' } });
         assert.equal(await logIn('fay', 'another fay'), successor.id);
         assert.deepEqual([(await account(successor)).balance, (await account(fay)).balance], ['0.00', '30.00']);
+    });
+
+    step("the company's setting decides about the balance of a leaver", async () => {
+        const leaver = await provision('leaver');
+        await fund(leaver, '20.00');
+        await aoi.post('/api/admin/company', { leaverBalance: 'burn' });
+        await setActive(leaver, false);
+        await until('the balance is burned', async () => (await account(leaver)).balance === '0.00');
+        await aoi.post('/api/admin/company', { leaverBalance: 'keep' });
     });
 
     step('an update does not enable an account that an administrator has disabled', async () => {

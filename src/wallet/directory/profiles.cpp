@@ -20,12 +20,23 @@ constexpr std::string_view SELECT_DEPARTMENTS = R"(
     SELECT department, count(*) FROM people WHERE department > $1 AND active = 1
     GROUP BY department ORDER BY department LIMIT $2)";
 
-Outcome<void> check_department_change(sql::Database& database, const User& user) {
+Outcome<void> check_department_change(sql::Database& database, const User& user,
+                                      const std::string& department) {
     TRY(const bool managed, is_managed(database, user.id));
     if (managed) {
         return Err(Error(PROFILE_MANAGED,
                          "your department comes from the company's directory; ask an "
                          "administrator to change it there"));
+    }
+    // Joining or leaving such a department could raise the user's own allowance.
+    TRY(const auto overrides,
+        database.run(
+            "SELECT 1 FROM allowance_overrides WHERE person = '' AND department IN ($1, $2)",
+            {user.department, department}));
+    if (!overrides.empty()) {
+        return Err(Error(PROFILE_MANAGED,
+                         "one of these departments has its own allowance; ask an administrator to "
+                         "change your department"));
     }
     return {};
 }
@@ -38,7 +49,7 @@ Outcome<void> change_indexed_fields(sql::Database& database, const User& before,
     TRY(after.department,
         payments::parse_department(change.department.value_or(before.department)));
     if (after.department != before.department) {
-        TRY_VOID(check_department_change(database, before));
+        TRY_VOID(check_department_change(database, before, after.department));
     }
     return payments::save_user_details(database, before, after);
 }

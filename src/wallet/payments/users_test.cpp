@@ -353,6 +353,19 @@ TEST_F(UsersTest, expires_new_tokens_but_not_those_of_earlier_releases) {
     EXPECT_EQ(create_token(*database, jo, "more", {"read"}).error().code, TOO_MANY_TOKENS);
 }
 
+TEST_F(UsersTest, records_a_leaver_until_the_account_is_enabled_or_merged) {
+    const User jo = verified("jo");
+    const std::string code = chat_link_code("s", jo);
+    for (const bool active : {false, false, true}) {
+        ASSERT_TRUE(update_user(*database, jo.id, {.active = active}));
+        EXPECT_EQ(number("SELECT count(*) FROM leavers"), active ? 0 : 1);
+    }
+    EXPECT_FALSE(*link_chat_account(*database, "s", {"U1", code}));
+    const User duplicate = update_user(*database, verified("kim").id, {.active = false}).value();
+    ASSERT_TRUE(apply_merge(*database, {.duplicate = duplicate, .kept = jo}));
+    EXPECT_EQ(number("SELECT count(*) FROM leavers"), 0);
+}
+
 TEST_F(UsersTest, accepts_a_chat_link_code_once) {
     const User jo = verified("jo");
     const std::string code = chat_link_code("s", jo);
