@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Wallet } from 'ethers';
 import { Cluster, ROOT, call, check, parseOptions, run, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
+import { logInAs } from './wallet/wallet.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-up-'));
@@ -47,6 +48,23 @@ await suite('scripts/up', async () => {
             && node.ws.startsWith('ws://') && /^enode:\/\/[0-9a-f]{128}@127/.test(node.enode) && node.readyMs > 0),
                 stdout);
         await pay(balancer, 0);
+    });
+
+    step('the wallet starts with an invented company, which is created only once', async () => {
+        const describe = async () => {
+            const { people } = await (await fetch(`${wallet}/api/start`)).json();
+            const admin = await logInAs(wallet, people.find((person) => person.role === 'admin'));
+            const lists = await Promise.all(['/api/posts?limit=100', '/api/rewards', '/api/admin/redemptions',
+                '/api/admin/reports?state=open'].map((path) => admin.get(path)));
+            const counts = [people.filter((person) => person.department && person.reading), ...lists.map((list) => list.items)];
+            return { admin, counts: counts.map((list) => list.length).join() };
+        };
+        await until('the company is complete', async () => (await describe()).counts === '26,31,7,4,1');
+        const { admin } = await describe();
+        check((await admin.get('/api/allowance')).interval === 'monthly', 'the allowance renews');
+        await admin.post('/api/admin/company', { timeZone: 'UTC' });
+        await succeed('--json');
+        check((await admin.get('/api/company')).timeZone === 'UTC', "a second start keeps an administrator's changes");
     });
 
     step('--restart, --add and --remove change a running cluster', async () => {
