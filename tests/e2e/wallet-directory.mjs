@@ -75,7 +75,7 @@ await suite("the wallet's directory", async () => {
         assert.deepEqual(Buffer.from(await (await fetch(wallet.url + seen.picture)).arrayBuffer()), PICTURE);
         for (const text of ['サクライ', 'ｴﾐ', 'えみ さくらい', 'くらい']) assert.deepEqual(await search(text), ['Emi'], text);
         for (const bad of [{ language: 'fr' }, { reading: 'kaze＠example.com' }, { department: 'a\nb' },
-            { department: 'x'.repeat(201) }, { reading: 'other', picture: btoa('<svg/>') }]) {
+            { department: 'x'.repeat(201) }, { reading: 'other', picture: Buffer.from('<svg/>').toString('base64') }]) {
             await assert.rejects(emi.post('/api/profile', bad), { status: 400 });
         }
         assert.deepEqual(await emi.get('/api/profile'), seen);
@@ -306,7 +306,8 @@ await suite("the wallet's directory", async () => {
         assert.deepEqual([(await account(max)).email, await proposalFor(max)], ['maxine@example.com', undefined]);
     });
 
-    if (options.users > 0) step('lists are complete with many users in one group', async (t) => {
+    /** Stores many users in one group, checks that the lists are complete, and reports their times. */
+    async function listManyUsers(t) {
         const ids = Array.from({ length: options.users }, (_, i) => `many${i}`);
         const insert = (table, values) => wallet.sql(`INSERT INTO ${table} WITH RECURSIVE n(i) AS
             (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i + 1 < ${options.users}) SELECT ${values} FROM n`);
@@ -336,7 +337,8 @@ await suite("the wallet's directory", async () => {
         await timed('remove a member', () => patch(`/Groups/${id}`, members('remove', { id: ids[7] })));
         assert.equal((await get(`/Groups/${id}`)).members.length, options.users - 1);
         for (const path of ['/api/departments?find=299', '/api/admin/scim']) await timed(path, () => aoi.get(path));
-    });
+    }
+    if (options.users > 0) step('lists are complete with many users in one group', listManyUsers);
 
     step('disabling SCIM revokes the token and keeps the accounts', async () => {
         const [id] = await found('/Users', 'userName eq "ann@example.com"');

@@ -217,6 +217,15 @@ ScimResult<void> apply_operation(Resource& resource, const PatchOperation& opera
     return {};
 }
 
+/// Removes duplicates, and items that have no `value`.
+void drop_useless_items(std::vector<Item>& items) {
+    for (Item& item : std::exchange(items, {})) {
+        if (item.contains("value") && std::ranges::count(items, item) == 0) {
+            items.push_back(std::move(item));
+        }
+    }
+}
+
 ScimResult<void> read_operation(PatchReader& reader, jsonrpc::Value operation) {
     const auto name = member_of(operation, "op");
     // Entra ID capitalizes the names.
@@ -270,9 +279,8 @@ ScimResult<Resource> apply_patch(Resource resource, std::span<const PatchOperati
         TRY_VOID(apply_operation(resource, operation));
     }
     for (const Attribute& attribute : resource.type->attributes) {
-        if (attribute.multi_valued && resource.values.contains(attribute.name)) {
-            std::erase_if(resource.values[attribute.name],
-                          [](const Item& item) { return part_of(item, "value").empty(); });
+        if (attribute.multi_valued && attribute.name != resource.type->links) {
+            drop_useless_items(resource.values[attribute.name]);
         }
     }
     std::erase_if(resource.values, [](const auto& pair) { return pair.second.empty(); });
