@@ -94,6 +94,8 @@ write('fuzz_http', 'POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n
 write('fuzz_http', ' OPTIONS * HTTP/1.1\r\nHost: a\r\nOrigin: null\r\nAccess-Control-Request-Method: POST\r\nAccess-Control-Request-Headers: x\r\n\r\n');
 write('fuzz_http', 'zPOST http://a:1?x HTTP/1.1\r\nHost:\r\nExpect: 100-continue\r\nTransfer-Encoding: gzip, chunked\r\n\r\n0\r\nHost: b\r\n\r\n');
 const part = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
+write('fuzz_scim', 'not (title pr) and (userName sw "a" or emails[type eq "work"].value eq "a@x")');
+write('fuzz_scim', '{"Operations":[{"op":"Add","path":"emails[type eq \\"home\\"].value","value":"b@x"},{"op":"replace","value":{"active":"False","name.givenName":"B"}}]}');
 write('fuzz_table', 'Wages\r\nName,E-mail,Amount (SUN)\r\n"Jo, J",a@x,"1,200"\r\n合計,,1200\r\n');
 write('fuzz_table', '\x00<w><row r="2"><c t="s"><v>0</v></c><c r="C2" t="inlineStr"><t>amount</t><rPh><t>x</t></rPh></c></row><row><c t="str"><v>a_x0040_</v></c><c r="C3" s="1"><f/><v>1E2</v></c></row></w>');
 write('fuzz_jwt', `Bearer ${part({ alg: 'HS256' })}.${part({ iat: 1_800_000_000, aud: ['a'] })}.AAAA`);
