@@ -120,7 +120,7 @@ await suite('rewards and payment requests', async () => {
         assert.match((await lines('2020-02'))[1], /^2020-02-01 00:00:00,redemption,Chidori.*,'=Ristretto,5\.00,,refunded,.*,'@large,/);
         const [headings, line] = await lines('2020-03&language=ja');
         assert.match(headings, /^日時,区分,氏名/);
-        assert.match(line, /^2020-03-05 09:00:00,払い戻し,.*,,5\.00,払い戻し済み,2020-02-01 00:00:00,.*Out of beans/);
+        assert.match(line, /^2020-03-05 09:00:00,返金,.*,,5\.00,返金済み,2020-02-01 00:00:00,.*Out of beans/);
         for (const month of ['2020-13', '2020-1', '2020-01%0d']) await assert.rejects(lines(month), { status: 400 });
     });
 

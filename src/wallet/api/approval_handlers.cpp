@@ -50,7 +50,7 @@ HandlerResult get_proposals(Request& request) {
         out.key("mine").boolean(proposal.proposer_id == request.caller().id);
         TRY(const std::string description,
             payments::describe_action(request.admin_context(), proposal.action));
-        out.key("description").string(description);
+        out.key("description").string(request.translate(description));
         out.key("details").begin_object();
         for (const auto& [name, value] : proposal.action.details) {
             out.key(name).string(value);

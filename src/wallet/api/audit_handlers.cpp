@@ -4,7 +4,9 @@
 #include <wallet/money/amount.hpp>
 #include <wallet/money/csv.hpp>
 #include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/company.hpp>
 #include <wallet/payments/reconciliation.hpp>
+#include <wallet/translation/catalog.hpp>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -75,21 +77,71 @@ HandlerResult get_audit_events(Request& request) {
     return json(out.end_array().take());
 }
 
+std::vector<std::string> english_audit_row(const payments::AuditEvent& event, unsigned decimals) {
+    const auto seconds = static_cast<std::time_t>(event.at_ms / 1'000);
+    return {fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(seconds)),
+            event.admin_name,
+            event.admin_email,
+            event.step,
+            event.action.kind,
+            event.proposer_name,
+            event.user_name,
+            event_amount(event, decimals),
+            std::to_string(event.action.recipients),
+            event.outcome,
+            event.description,
+            event.cursor};
+}
+
+/// The row ends with the stored English description, which is the record that counts.
+std::vector<std::string> japanese_audit_row(const payments::AuditEvent& event, unsigned decimals,
+                                            const cctz::time_zone& zone) {
+    const cctz::time_point<cctz::seconds> time{
+        cctz::seconds(static_cast<int64_t>(event.at_ms / 1'000))};
+    const char* const outcome = event.outcome == "done"     ? "完了"
+                                : event.outcome == "failed" ? "失敗"
+                                : event.outcome.empty()     ? ""
+                                                            : "処理中";
+    return {cctz::format("%Y/%m/%d %H:%M:%S", time, zone),
+            event.admin_name,
+            event.admin_email,
+            translation::to_japanese(event.description),
+            event.proposer_name,
+            event.user_name,
+            event_amount(event, decimals),
+            std::to_string(event.action.recipients),
+            outcome,
+            event.cursor,
+            event.description};
+}
+
 HandlerResult get_audit_events_csv(Request& request) {
+    TRY(const auto company, payments::read_company(request.database, request.context.coin));
+    const cctz::time_zone zone = company.zone();
+    const unsigned decimals = request.context.coin.decimals;
+    const bool japanese = request.language() == payments::Language::ja;
     money::Table rows{{"time (UTC)", "administrator", "email", "step", "action", "proposed by",
                        "user", "amount", "people", "outcome", "description", "id"}};
+    if (japanese) {
+        rows[0] = {fmt::format("日時（{}）", company.time_zone),
+                   "管理者",
+                   "メールアドレス",
+                   "内容",
+                   "申請者",
+                   "対象者",
+                   "金額",
+                   "人数",
+                   "結果",
+                   "ID",
+                   "原文"};
+    }
     payments::AuditQuery query{.text = request.value("find"), .before = request.value("before")};
     for (bool more = true; more;) {
         TRY(const auto events,
             payments::list_audit_events(request.database, AUDIT_EXPORT_PAGE, query));
         for (const payments::AuditEvent& event : events) {
-            const auto seconds = static_cast<std::time_t>(event.at_ms / 1'000);
-            rows.push_back({fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(seconds)),
-                            event.admin_name, event.admin_email, event.step, event.action.kind,
-                            event.proposer_name, event.user_name,
-                            event_amount(event, request.context.coin.decimals),
-                            std::to_string(event.action.recipients), event.outcome,
-                            event.description, event.cursor});
+            rows.push_back(japanese ? japanese_audit_row(event, decimals, zone)
+                                    : english_audit_row(event, decimals));
             query.before = event.cursor;
         }
         if (rows.size() - 1 > AUDIT_EXPORT_ROWS_MAX) {

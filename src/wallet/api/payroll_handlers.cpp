@@ -160,20 +160,31 @@ HandlerResult get_payroll_batch(Request& request) {
     return batch_response(request, batch, page);
 }
 
+/// The Japanese names of the values of PayrollResult::State, in order.
+constexpr std::string_view JAPANESE_LINE_STATES[] = {
+    "エラー", "支給なし", "未支給", "処理中", "支給済み", "失敗", "ファイルにありません"};
+
 HandlerResult get_payroll_csv(Request& request) {
     const unsigned decimals = request.context.coin.decimals;
     TRY(const auto batch, payments::read_payroll_batch(request.database, request.value("name")));
     TRY(const auto results, payments::read_payroll_results(request.database, batch));
     money::Table rows{
         {"line", "name", "email", "amount", "state", "paid", "reason", "transaction"}};
+    const payments::Language language = request.language();
+    if (language == payments::Language::ja) {
+        rows[0] = {"行",   "氏名",         "メールアドレス", "金額",
+                   "状態", "支給済みの額", "理由",           "トランザクション"};
+    }
     for (const PayrollResult& line : results) {
         TRY(const payments::User user, recipient_of(request.database, line));
+        const payments::Wording state{to_string(line.state),
+                                      JAPANESE_LINE_STATES[static_cast<size_t>(line.state)]};
         rows.push_back(
             {line.line == 0 ? "" : std::to_string(line.line), user.name, user.email,
-             money::format_amount(line.amount, decimals), std::string(to_string(line.state)),
+             money::format_amount(line.amount, decimals), std::string(state.in(language)),
              money::format_amount(line.state == PayrollResult::State::done ? line.paid : uint256{},
                                   decimals),
-             line.problem + line.failure, line.transaction});
+             request.translate(line.problem + line.failure), line.transaction});
     }
     return csv_download(money::write_csv(rows), "payroll.csv");
 }

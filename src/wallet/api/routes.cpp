@@ -2,6 +2,7 @@
 
 #include <wallet/api/features.hpp>
 #include <wallet/api/login.hpp>
+#include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
 
@@ -76,6 +77,10 @@ std::string Request::header(std::string_view name) const {
 
 payments::Language Request::language() const {
     return requested_language(http);
+}
+
+std::string Request::translate(const std::string& message) const {
+    return language() == payments::Language::ja ? translation::to_japanese(message) : message;
 }
 
 payments::Language requested_language(const net::HttpRequest& http) {

@@ -59,6 +59,8 @@ struct Request {
     /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
     [[nodiscard]] payments::Language language() const;
+    /// Returns one of the wallet's English messages in the language of the request.
+    [[nodiscard]] std::string translate(const std::string& message) const;
     /// Returns the context for an administrator operation by the caller.
     [[nodiscard]] payments::AdminContext admin_context() const;
 };

@@ -1,6 +1,7 @@
 #include <wallet/payments/admin.hpp>
 
 #include <wallet/payments/approvals.hpp>
+#include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -11,7 +12,7 @@ namespace otento::payments {
 namespace {
 
 /// The same limit applies to the message of every payment.
-constexpr ptrdiff_t ADMIN_MESSAGE_CHARACTERS_MAX = 280;
+constexpr size_t ADMIN_MESSAGE_CHARACTERS_MAX = 280;
 
 /// Returns the IDs of all active users in order of creation. New users sort last, so a retried
 /// request to set everyone's bonus allowance splits the users into the same transactions.
@@ -29,8 +30,7 @@ Outcome<std::vector<std::string>> active_user_ids(sql::Database& database) {
 }  // namespace
 
 Outcome<void> validate_message(std::string_view message) {
-    const auto is_lead_byte = [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; };
-    if (std::ranges::count_if(message, is_lead_byte) > ADMIN_MESSAGE_CHARACTERS_MAX) {
+    if (character_count(message) > ADMIN_MESSAGE_CHARACTERS_MAX) {
         return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
                                                       ADMIN_MESSAGE_CHARACTERS_MAX)));
     }

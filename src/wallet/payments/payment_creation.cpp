@@ -7,6 +7,7 @@
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/contract_calls.hpp>
 #include <wallet/payments/payment_rows.hpp>
+#include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -38,12 +39,6 @@ bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
 }
 
-/// Returns the number of Unicode code points in UTF-8 text.
-size_t characters_in(std::string_view text) {
-    return static_cast<size_t>(std::ranges::count_if(
-        text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
-}
-
 /// Checks the rules for a payment request that need no database access.
 Outcome<void> validate_request(const User& caller, const PaymentRequest& request) {
     if (requires_admin(request.kind) && caller.role != Role::admin) {
@@ -54,7 +49,7 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
         return Err(Error(IDEMPOTENCY_KEY_REQUIRED,
                          "this request needs an Idempotency-Key header of 1 to 100 bytes"));
     }
-    if (characters_in(request.note) > NOTE_CHARACTERS_MAX) {
+    if (character_count(request.note) > NOTE_CHARACTERS_MAX) {
         return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
                                                       NOTE_CHARACTERS_MAX)));
     }

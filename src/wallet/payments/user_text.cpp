@@ -94,6 +94,11 @@ std::string_view valid_prefix(std::string_view text, size_t bytes_max) noexcept 
     }
 }
 
+size_t character_count(std::string_view text) noexcept {
+    return static_cast<size_t>(std::ranges::count_if(
+        text, [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; }));
+}
+
 std::string normalize_email(std::string_view text) {
     constexpr char32_t FULL_WIDTH_OFFSET = 0xfee0;
     std::string out;

@@ -13,6 +13,8 @@ namespace otento::payments {
 [[nodiscard]] std::string_view trim_spaces(std::string_view text) noexcept;
 /// Returns the longest start of `text` that is valid UTF-8 without NUL and fits into `bytes_max`.
 [[nodiscard]] std::string_view valid_prefix(std::string_view text, size_t bytes_max) noexcept;
+/// Returns the number of Unicode code points in UTF-8 text.
+[[nodiscard]] size_t character_count(std::string_view text) noexcept;
 
 /// Returns an email address without surrounding spaces, with full-width characters as ASCII and
 /// with ASCII letters in lowercase. Returns an empty string if `text` is not an address.

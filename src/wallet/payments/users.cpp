@@ -156,6 +156,15 @@ Outcome<std::vector<User>> merged_accounts(sql::Database& database, const std::s
     return out;
 }
 
+Outcome<std::vector<std::string>> account_ids(sql::Database& database, const User& user) {
+    TRY(const auto duplicates, merged_accounts(database, user.id));
+    std::vector<std::string> out{user.id};
+    for (const User& duplicate : duplicates) {
+        out.push_back(duplicate.id);
+    }
+    return out;
+}
+
 Outcome<bool> is_unclaimed_import(sql::Database& database, const std::string& id) {
     TRY(const auto logins, database.run(SELECT_LOGIN_OF_ACCOUNT, {id, std::string(IMPORT_ISSUER)}));
     return logins.empty();

@@ -114,6 +114,9 @@ struct AccountKey {
 /// Returns the duplicates that were merged into a user's account.
 [[nodiscard]] Outcome<std::vector<User>> merged_accounts(sql::Database& database,
                                                          const std::string& user_id);
+/// Returns the IDs of a user's account and of the duplicates that were merged into it.
+[[nodiscard]] Outcome<std::vector<std::string>> account_ids(sql::Database& database,
+                                                            const User& user);
 /// Returns true if an account was imported and no login leads to it yet.
 [[nodiscard]] Outcome<bool> is_unclaimed_import(sql::Database& database, const std::string& id);
 /// Returns the first `limit` users that list_users() (user_search.hpp) finds for `query`.

@@ -22,20 +22,20 @@ constexpr Wording EXPORT_HEADINGS[] = {
     {"department", "部署"},
     {"reward", "特典"},
     {"redeemed", "交換額"},
-    {"refunded", "払い戻し額"},
+    {"refunded", "返金額"},
     {"status", "現在の状況"},
     {"redemption_time", "交換日時"},
     {"note", "メモ"},
-    {"reason", "払い戻しの理由"},
+    {"reason", "返金の理由"},
     {"redemption_id", "交換ID"},
     {"user_id", "ユーザーID"},
     {"transaction", "トランザクション"},
 };
 constexpr Wording REDEMPTION_TYPE{"redemption", "交換"};
-constexpr Wording REFUND_TYPE{"refund", "払い戻し"};
+constexpr Wording REFUND_TYPE{"refund", "返金"};
 /// The Japanese names of the values of RedemptionStatus, in order.
-constexpr std::string_view JAPANESE_STATUSES[] = {"処理中",     "失敗",       "お渡し待ち",
-                                                  "お渡し済み", "払い戻し中", "払い戻し済み"};
+constexpr std::string_view JAPANESE_STATUSES[] = {"処理中",   "失敗",   "未対応",
+                                                  "対応済み", "返金中", "返金済み"};
 
 /// The start and the end of a month in Unix milliseconds.
 struct MonthRange {

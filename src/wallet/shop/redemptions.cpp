@@ -21,7 +21,7 @@ namespace {
 
 // The starts of the messages in the user's history, which end with the reward's name.
 constexpr payments::Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
-constexpr payments::Wording REFUND_MESSAGE{"Refund: ", "特典の払い戻し："};
+constexpr payments::Wording REFUND_MESSAGE{"Refund: ", "特典の返金："};
 
 /// One statement reads all of it, because the indexer confirms a payment and lowers the balance at
 /// once.
@@ -377,7 +377,7 @@ Outcome<bool> settle_finished_redemptions(const Services& services) {
 
 Outcome<Page<Redemption>> list_own_redemptions(const Services& services, const User& user,
                                                const PageQuery& query) {
-    TRY(const auto accounts, account_ids(services.database, user));
+    TRY(const auto accounts, payments::account_ids(services.database, user));
     std::vector<Redemption> all;
     for (const std::string& account : accounts) {
         std::vector<sql::Value> values = newest_first_values(query);

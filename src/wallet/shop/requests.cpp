@@ -285,7 +285,7 @@ Outcome<Page<CoinRequest>> list_requests(const Services& services, const User& u
                                          RequestRole role, const PageQuery& query) {
     const std::string condition = fmt::format(
         "r.{} = $4 AND {}", role == RequestRole::payer ? "payer" : "person", NEWEST_FIRST);
-    TRY(const auto accounts, account_ids(services.database, user));
+    TRY(const auto accounts, payments::account_ids(services.database, user));
     std::vector<CoinRequest> all;
     for (const std::string& account : accounts) {
         std::vector<sql::Value> values = newest_first_values(query);

@@ -4,6 +4,7 @@
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/approval_limit.hpp>
 #include <wallet/payments/payment_rows.hpp>
+#include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -35,8 +36,7 @@ Outcome<void> check_idempotency_key(std::string_view key) {
 }
 
 Outcome<void> check_length(std::string_view name, std::string_view text, size_t max) {
-    const auto is_lead_byte = [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; };
-    if (static_cast<size_t>(std::ranges::count_if(text, is_lead_byte)) > max) {
+    if (payments::character_count(text) > max) {
         return Err(Error(payments::INVALID_REQUEST,
                          fmt::format("the field '{}' is longer than {} characters", name, max)));
     }
@@ -67,15 +67,6 @@ Outcome<User> stored_user(sql::Database& database, const std::string& id) {
                          "an account is missing from the database; check it for lost rows"));
     }
     return *std::move(user);
-}
-
-Outcome<std::vector<std::string>> account_ids(sql::Database& database, const User& user) {
-    TRY(const auto duplicates, payments::merged_accounts(database, user.id));
-    std::vector<std::string> out{user.id};
-    for (const User& duplicate : duplicates) {
-        out.push_back(duplicate.id);
-    }
-    return out;
 }
 
 }  // namespace otento::shop

@@ -49,8 +49,5 @@ struct Spending {
 
 /// Returns the user with an ID that the database refers to.
 [[nodiscard]] Outcome<User> stored_user(sql::Database& database, const std::string& id);
-/// Returns the IDs of a user's account and of the duplicates that were merged into it.
-[[nodiscard]] Outcome<std::vector<std::string>> account_ids(sql::Database& database,
-                                                            const User& user);
 
 }  // namespace otento::shop

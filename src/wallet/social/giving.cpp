@@ -277,7 +277,7 @@ Outcome<void> remove_reaction(sql::Database& database, const User& user,
                               const NewReaction& reaction) {
     TRY(const std::string emoji, parse_emoji(reaction.emoji));
     TRY(const Post post, find_post(database, user, reaction.post));
-    TRY(const auto ids, account_ids(database, user));
+    TRY(const auto ids, payments::account_ids(database, user));
     for (const std::string& id : ids) {
         TRY_VOID(database.run(
             "DELETE FROM post_reactions WHERE post = $1 AND emoji = $2 AND person = $3",

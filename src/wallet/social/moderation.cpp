@@ -13,7 +13,7 @@
 namespace otento::social {
 namespace {
 
-constexpr ptrdiff_t REASON_CHARACTERS_MAX = 280;
+constexpr size_t REASON_CHARACTERS_MAX = 280;
 
 /// A ledger restore can remove a post, for good or until its payments are replayed.
 constexpr std::string_view POST_EXISTS =
@@ -32,9 +32,8 @@ int64_t moderation_time_ms() {
 }
 
 Outcome<std::string> parse_reason(std::string_view text) {
-    const auto starts_character = [](char c) { return (static_cast<uint8_t>(c) & 0xc0) != 0x80; };
     text = payments::trim_spaces(text);
-    if (std::ranges::count_if(text, starts_character) > REASON_CHARACTERS_MAX) {
+    if (payments::character_count(text) > REASON_CHARACTERS_MAX) {
         return Err(
             Error(payments::INVALID_REQUEST,
                   fmt::format("the reason is longer than {} characters", REASON_CHARACTERS_MAX)));

@@ -99,7 +99,7 @@ Outcome<void> add_reaction_users(sql::Database& database, const User& viewer,
         JOIN people p ON p.id = r.person ORDER BY r.at_ms, r.person)";
     constexpr std::string_view SELECT_OWN =
         "SELECT 1 FROM post_reactions WHERE post = $1 AND emoji = $2 AND person = $3";
-    TRY(const auto own_ids, account_ids(database, viewer));
+    TRY(const auto own_ids, payments::account_ids(database, viewer));
     std::vector<Reaction*> reactions;
     sql::Executions keys;
     sql::Executions own_keys;
@@ -244,15 +244,6 @@ Outcome<User> find_person(sql::Database& database, const std::string& id) {
         return Err(Error(payments::USER_NOT_FOUND, "no user has this ID"));
     }
     return *std::move(user);
-}
-
-Outcome<std::vector<std::string>> account_ids(sql::Database& database, const User& user) {
-    TRY(const auto duplicates, payments::merged_accounts(database, user.id));
-    std::vector<std::string> out{user.id};
-    for (const User& duplicate : duplicates) {
-        out.push_back(duplicate.id);
-    }
-    return out;
 }
 
 Outcome<int64_t> parse_cursor(std::string_view text) {

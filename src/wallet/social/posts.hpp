@@ -61,9 +61,6 @@ struct FeedFilter {
 /// Returns the user with this ID or, for a merged duplicate, the account that was kept. Fails with
 /// USER_NOT_FOUND.
 [[nodiscard]] Outcome<User> find_person(sql::Database& database, const std::string& id);
-/// Returns the IDs of a user's account and of the duplicates that were merged into it.
-[[nodiscard]] Outcome<std::vector<std::string>> account_ids(sql::Database& database,
-                                                            const User& user);
 /// Returns the number in a paging cursor, or the largest number for an empty cursor.
 [[nodiscard]] Outcome<int64_t> parse_cursor(std::string_view text);
 

@@ -37,8 +37,9 @@ std::vector<ValueTotal> ranked_values(const Totals& totals) {
     for (const auto& [value, total] : totals) {
         out.push_back({.value = value, .total = total});
     }
-    std::ranges::stable_sort(out, std::greater{},
-                             [](const ValueTotal& one) { return one.total.count; });
+    std::ranges::sort(out, {}, [](const ValueTotal& one) {
+        return std::pair(-one.total.count, std::string_view(one.value));
+    });
     out.resize(std::min(out.size(), VALUES_LISTED_MAX));
     return out;
 }
@@ -69,8 +70,9 @@ Outcome<std::vector<DepartmentTotal>> read_department_totals(
             out.push_back(std::move(total));
         }
     }
-    std::ranges::stable_sort(out, std::greater{},
-                             [](const DepartmentTotal& one) { return one.given.count; });
+    std::ranges::sort(out, {}, [](const DepartmentTotal& one) {
+        return std::pair(-one.given.count, std::string_view(one.department));
+    });
     return out;
 }
 
