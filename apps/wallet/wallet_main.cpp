@@ -37,6 +37,24 @@ wallet_service::InitOptions init_options(const WalletOptions& options, bool allo
             .allow_existing = allow_existing};
 }
 
+std::string environment_variable(const char* name) {
+    const char* const value = std::getenv(name);
+    return value == nullptr ? "" : value;
+}
+
+notify::Options notify_options(const WalletOptions& options) {
+    return {.public_url = options.url.empty() ? "http://" + options.listen : options.url,
+            .smtp = {.url = options.smtp_url,
+                     .from = options.smtp_from,
+                     .user = options.smtp_user,
+                     .password = environment_variable("OTENTO_SMTP_PASSWORD"),
+                     .ca_file = options.smtp_ca_file,
+                     .allow_plaintext = options.smtp_allow_plaintext},
+            .slack = {.token = environment_variable("OTENTO_SLACK_TOKEN"),
+                      .api_url = options.slack_url},
+            .allow_private_webhooks = options.webhooks_allow_private};
+}
+
 wallet_service::ServeOptions serve_options(const WalletOptions& options,
                                            api::AccessSettings access) {
     return {.storage = storage_of(options),
@@ -55,7 +73,11 @@ wallet_service::ServeOptions serve_options(const WalletOptions& options,
             .chat_secret_file = options.chat_secret_file,
             .admin_group = options.admin_group,
             .auditor_group = options.auditor_group,
-            .access = std::move(access)};
+            .access = std::move(access),
+            .chat_secret = environment_variable("OTENTO_CHAT_SECRET"),
+            .notifications = notify_options(options),
+            .smtp_password_file = options.smtp_password_file,
+            .slack_token_file = options.slack_token_file};
 }
 
 wallet_service::SignerOptions signer_options(const WalletOptions& options) {

@@ -42,6 +42,15 @@ struct WalletOptions {
     bool provisioned_only = false;
     uint32_t rate_limit = 1'000;
     std::string chat_url{};
+    std::string slack_token_file{};
+    std::string slack_url = "https://slack.com/api/";
+    std::string smtp_url{};
+    std::string smtp_from{};
+    std::string smtp_user{};
+    std::string smtp_password_file{};
+    std::string smtp_ca_file{};
+    bool smtp_allow_plaintext = false;
+    bool webhooks_allow_private = false;
 };
 
 /// Returns the program's name and its table of subcommands.

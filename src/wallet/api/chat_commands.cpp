@@ -1,14 +1,19 @@
 #include <wallet/api/chat_commands.hpp>
 
 #include <common/base/clock.hpp>
+#include <common/base/hex.hpp>
 #include <common/net/http_client.hpp>
+#include <wallet/api/balances.hpp>
+#include <wallet/api/chat_wording.hpp>
 #include <wallet/api/routes.hpp>
 #include <wallet/api/slack_text.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/chat_links.hpp>
 #include <wallet/payments/chat_replies.hpp>
+#include <wallet/payments/history.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
+#include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
 
@@ -16,6 +21,7 @@ namespace otento::api {
 namespace {
 
 using payments::Error;
+using payments::Language;
 using payments::Outcome;
 using payments::User;
 
@@ -27,17 +33,17 @@ constexpr std::chrono::milliseconds CHAT_POLL_PAUSE{10};
 constexpr uint32_t CHAT_POST_TIMEOUT_MS = 5'000;
 constexpr int64_t NAMESAKES_MAX = 100;
 
-constexpr std::string_view CHAT_HELP =
-    "{0} @colleague AMOUNT [#category] REASON gives a bonus. All users can read the reason.\n"
-    "The categories are #teamwork, #help, #idea and #customers.\n"
-    "{0} link CODE links this chat account to your wallet. The code is on your Profile page.\n"
-    "{0} unlink removes that link.\n"
-    "{0} ヘルプ shows this help in Japanese.";
-constexpr std::string_view CHAT_HELP_JAPANESE =
-    "{0} @相手 金額 [#種類] メッセージ でコインを贈ります。メッセージは全員に公開されます。\n"
-    "種類は #teamwork、#help、#idea、#customers から選べます。\n"
-    "{0} link コード でウォレットと連携します。コードはプロフィール画面に表示されます。\n"
-    "{0} unlink で連携を解除します。";
+/// Formats a reply in a language.
+template <typename... Arguments>
+std::string chat_text(const payments::Wording& wording, Language language,
+                      const Arguments&... arguments) {
+    return fmt::format(fmt::runtime(wording.in(language)), arguments...);
+}
+
+/// Returns an error's message, which is English, in a language.
+std::string chat_error(const std::string& message, Language language) {
+    return language == Language::ja ? translation::to_japanese(message) : message;
+}
 
 struct ChatMessage {
     std::string text{};
@@ -75,6 +81,8 @@ struct ChatExchange {
     net::HttpRespond respond{};
     uint64_t deadline_ns = 0;  ///< On the monotonic clock.
     std::atomic<bool> responded = false;
+    /// The sender's language once they are known, and the company's before that.
+    std::atomic<Language> language = Language::en;
 
     /// Sends the HTTP response. Returns false if one has been sent already.
     bool try_respond(const ChatMessage& message) {
@@ -95,21 +103,40 @@ struct ChatExchange {
 };
 
 /// Returns the outcome of a bonus, or nothing while it is pending.
-Outcome<std::optional<ChatMessage>> read_bonus_outcome(sql::Database& database,
+Outcome<std::optional<ChatMessage>> read_bonus_outcome(const Context& context,
+                                                       sql::Database& database,
                                                        const payments::ChatReply& reply) {
     TRY(const auto payment, payments::find_payment(database, reply.payment_id));
     if (!payment || payment->state == payments::Payment::State::sending) {
         return std::optional<ChatMessage>{};
     }
-    return std::optional(payment->state == payments::Payment::State::done
-                             ? ChatMessage{.text = reply.announcement, .to_channel = true}
-                             : ChatMessage{.text = "The bonus was not given: " + payment->failure});
+    if (payment->state == payments::Payment::State::done) {
+        TRY(const bool hidden,
+            payments::is_message_hidden(database, to_hex0x(payment->transaction)));
+        return std::optional(ChatMessage{.text = reply.announcement, .to_channel = !hidden});
+    }
+    TRY(const auto giver, payments::find_user(database, payment->user));
+    TRY(const payments::Company company, payments::read_company(database, context.coin));
+    const Language language = giver.value_or(User{}).language.value_or(company.language);
+    return std::optional(ChatMessage{
+        chat_text(CHAT_BONUS_FAILED, language, chat_error(payment->failure, language))});
+}
+
+/// Returns the user who has linked a chat account, or else the one who has its verified address.
+Outcome<std::optional<User>> identify_chat_user(const Context& context, sql::Database& database,
+                                                const std::string& account) {
+    TRY(auto linked, payments::find_chat_user(database, account));
+    if (linked || !context.settings.notifier) {
+        return linked;
+    }
+    return context.settings.notifier->match_chat_user(database, account);
 }
 
 /// Returns the user whom a command names by a mention, a trusted email address or a complete name.
-Outcome<User> find_chat_recipient(sql::Database& database, const ChatCommand& command) {
+Outcome<User> find_chat_recipient(const Context& context, sql::Database& database,
+                                  const ChatCommand& command) {
     if (!command.mention.empty()) {
-        TRY(auto user, payments::find_chat_user(database, command.mention));
+        TRY(auto user, identify_chat_user(context, database, command.mention));
         if (!user) {
             return Err(Error(payments::USER_NOT_FOUND,
                              "that colleague has not linked their chat account; type their email "
@@ -136,9 +163,15 @@ Outcome<User> find_chat_recipient(sql::Database& database, const ChatCommand& co
 
 /// Creates the payment for a bonus, and returns what to post when it is confirmed.
 Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& database,
-                                               const User& giver, const ChatRequest& request) {
-    const ChatCommand command = parse_chat_command(request.text);
-    TRY(const User receiver, find_chat_recipient(database, command));
+                                               const User& giver, const ChatExchange& exchange,
+                                               const ChatCommand& command) {
+    const ChatRequest& request = exchange.request;
+    if (command.amount.starts_with('@')) {
+        return Err(
+            Error(payments::INVALID_REQUEST,
+                  "a command can name only one colleague; thank several at once in the wallet"));
+    }
+    TRY(const User receiver, find_chat_recipient(context, database, command));
     TRY(const uint256 amount, payments::parse_coin_amount(context.coin, command.amount));
     if (command.message.empty()) {
         return Err(Error(payments::INVALID_REQUEST,
@@ -157,17 +190,18 @@ Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& 
     return payments::ChatReply{
         .payment_id = payment.id,
         .url = request.response_url,
-        .announcement = fmt::format("{} gives {} {} {}: {}", giver.name, receiver.name,
-                                    money::format_amount(amount, context.coin.decimals),
-                                    context.coin.symbol, command.message)};
+        .announcement = chat_text(
+            CHAT_BONUS_GIVEN, exchange.language, payments::colleague_name(giver),
+            payments::colleague_name(receiver), money::format_amount(amount, context.coin.decimals),
+            context.coin.symbol, command.message)};
 }
 
 /// Responds with the outcome of a bonus if it is known in time, and otherwise leaves it to
 /// post_chat_replies(). A database error must not be reported as a failure of the stored bonus.
-void report_chat_bonus(sql::Database& database, ChatExchange& exchange,
+void report_chat_bonus(const Context& context, sql::Database& database, ChatExchange& exchange,
                        const payments::ChatReply& reply) {
     do {
-        const auto outcome = read_bonus_outcome(database, reply);
+        const auto outcome = read_bonus_outcome(context, database, reply);
         if (outcome && *outcome && exchange.try_respond(**outcome)) {
             return;
         }
@@ -178,15 +212,39 @@ void report_chat_bonus(sql::Database& database, ChatExchange& exchange,
 }
 
 Outcome<ChatMessage> link_from_chat(const Context& context, sql::Database& database,
-                                    const ChatRequest& request, const std::string& code) {
+                                    const ChatExchange& exchange, const std::string& code) {
+    const ChatRequest& request = exchange.request;
     TRY(const auto user,
         payments::link_chat_account(
             database, context.settings.shared_secret,
             {.chat_account = request.account, .code = code, .label = request.account_name}));
     return ChatMessage{
-        user ? fmt::format("Welcome, {}. You can now give bonuses from this chat.", user->name)
-             : "That link code is wrong, was used or has expired. Get a new one on the wallet's "
-               "Profile page."};
+        user ? chat_text(CHAT_LINKED, user->language.value_or(exchange.language), user->name)
+             : chat_text(CHAT_WRONG_CODE, exchange.language)};
+}
+
+ChatMessage chat_help(const std::string& command, const payments::Company& company,
+                      Language language) {
+    std::string tags;
+    for (const payments::CompanyValue& value : company.values) {
+        std::string name = company.value_name(value.id, language);
+        std::erase(name, ' ');
+        tags += " #" + (language == Language::ja ? name : value.id);
+    }
+    return {chat_text(CHAT_HELP, language, command) +
+            (tags.empty() ? "" : chat_text(CHAT_VALUES, language, tags))};
+}
+
+Outcome<ChatMessage> chat_balance(Context& context, sql::Database& database, const User& user,
+                                  Language language) {
+    TRY(const Balances balances, read_balances(context, database, user.address));
+    const auto coins = [&](const uint256& amount) {
+        return money::format_amount(amount, context.coin.decimals) + " " + context.coin.symbol;
+    };
+    return ChatMessage{chat_text(CHAT_BALANCE, language, coins(balances.balance)) +
+                       (balances.from_ledger
+                            ? chat_text(CHAT_ALLOWANCE, language, coins(balances.allowance))
+                            : "")};
 }
 
 /// Runs a command and returns the message for its sender. The message has no text if the command
@@ -194,30 +252,41 @@ Outcome<ChatMessage> link_from_chat(const Context& context, sql::Database& datab
 Outcome<ChatMessage> run_chat_command(Context& context, ChatExchange& exchange) {
     using Kind = ChatCommand::Kind;
     const ChatRequest& request = exchange.request;
-    const ChatCommand command = parse_chat_command(request.text);
-    if (command.kind == Kind::help) {
-        return ChatMessage{fmt::format(CHAT_HELP, request.command)};
-    }
-    if (command.kind == Kind::japanese_help) {
-        return ChatMessage{fmt::format(CHAT_HELP_JAPANESE, request.command)};
-    }
     TRY(const auto lease, context.database_pool.acquire());
-    if (command.kind == Kind::link) {
-        return link_from_chat(context, *lease, request, command.code);
+    TRY(const payments::Company company, payments::read_company(*lease, context.coin));
+    exchange.language = company.language;
+    const ChatCommand command = parse_chat_command(request.text, company.values);
+    if (command.kind == Kind::japanese_help) {
+        return chat_help(request.command, company, Language::ja);
     }
-    TRY(const auto giver, payments::find_chat_user(*lease, request.account));
-    if (!giver || !giver->active) {
-        return ChatMessage{
-            fmt::format("Your chat account is not linked. Send '{} link' followed by the code on "
-                        "the wallet's Profile page.",
-                        request.command)};
+    if (command.kind == Kind::link) {
+        return link_from_chat(context, *lease, exchange, command.code);
+    }
+    const auto identified = identify_chat_user(context, *lease, request.account);
+    if (identified && *identified) {
+        exchange.language = (*identified)->language.value_or(company.language);
+    }
+    if (command.kind == Kind::help) {
+        return chat_help(request.command, company, exchange.language);
+    }
+    if (!identified) {
+        return Err(identified.error());
+    }
+    if (!*identified || !(*identified)->active) {
+        return ChatMessage{chat_text(CHAT_NOT_LINKED, exchange.language, request.command)};
+    }
+    const User& user = **identified;
+    if (command.kind == Kind::balance) {
+        return chat_balance(context, *lease, user, exchange.language);
     }
     if (command.kind == Kind::unlink) {
-        TRY_VOID(payments::unlink_chat_account(*lease, *giver, request.account));
-        return ChatMessage{"This chat account is no longer linked to your wallet."};
+        TRY_VOID(payments::unlink_chat_account(*lease, user, request.account));
+        const auto matched = identify_chat_user(context, *lease, request.account);
+        return ChatMessage{
+            chat_text(matched && *matched ? CHAT_STILL_MATCHED : CHAT_UNLINKED, exchange.language)};
     }
-    TRY(const auto reply, create_chat_bonus(context, *lease, *giver, request));
-    report_chat_bonus(*lease, exchange, reply);
+    TRY(const auto reply, create_chat_bonus(context, *lease, user, exchange, command));
+    report_chat_bonus(context, *lease, exchange, reply);
     return ChatMessage{};
 }
 
@@ -225,8 +294,9 @@ void finish_chat_command(Context& context, ChatExchange& exchange) {
     const auto result = run_chat_command(context, exchange);
     const ChatMessage message =
         result ? *result
-               : ChatMessage{fmt::format("The command failed: {}. '{} help' explains the commands.",
-                                         result.error().text, exchange.request.command)};
+               : ChatMessage{chat_text(CHAT_COMMAND_FAILED, exchange.language,
+                                       chat_error(result.error().text, exchange.language),
+                                       exchange.request.command)};
     if (!message.text.empty() && !exchange.try_respond(message)) {
         post_chat_message(context, exchange.request.response_url, message);
     }
@@ -235,11 +305,11 @@ void finish_chat_command(Context& context, ChatExchange& exchange) {
 void respond_at_deadline(ChatExchange& exchange) {
     while (exchange.wait()) {
     }
-    exchange.try_respond(
-        {fmt::format("The wallet is still working on your command, so do not send it again. {}",
-                     exchange.request.response_url.empty()
-                         ? "Your history in the wallet will show the result."
-                         : "The result will appear here and in your history in the wallet.")});
+    const Language language = exchange.language;
+    exchange.try_respond({chat_text(CHAT_STILL_WORKING, language) +
+                          chat_text(exchange.request.response_url.empty() ? CHAT_RESULT_IN_HISTORY
+                                                                          : CHAT_RESULT_HERE,
+                                    language)});
 }
 
 }  // namespace
@@ -261,14 +331,14 @@ void start_chat_command(Context& context, ChatRequest request, net::HttpRespond 
         context.access.chat_commands.try_post(
             [&context, exchange] { finish_chat_command(context, *exchange); });
     if (!started) {
-        exchange->try_respond({"The wallet is busy and has not run your command. Send it again."});
+        exchange->try_respond({std::string(CHAT_BUSY)});
     }
 }
 
 Outcome<bool> post_chat_replies(Context& context, sql::Database& database) {
     TRY(const auto replies, payments::claim_chat_replies(database));
     for (const payments::ChatReply& reply : replies) {
-        TRY(const auto outcome, read_bonus_outcome(database, reply));
+        TRY(const auto outcome, read_bonus_outcome(context, database, reply));
         // A reply that is not posted and deleted is claimed again later.
         static_cast<void>(
             outcome && context.access.chat_replies.try_post([&context, reply, outcome] {

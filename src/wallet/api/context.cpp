@@ -7,6 +7,17 @@ constexpr uint64_t POLL_INTERVAL_MS = 250;
 
 }  // namespace
 
+Context::~Context() {
+    access.stop();
+    if (settings.notifier) {
+        settings.notifier->stop();
+    }
+}
+
+void Context::notified(std::span<const Address> accounts) {
+    static_cast<void>(accounts);
+}
+
 void Context::wait_for_work(uint32_t ms) {
     static_cast<void>(wakeup_.wait_for(std::chrono::milliseconds(ms)));
 }

@@ -5,6 +5,7 @@
 #include <common/net/http.hpp>
 #include <wallet/api/access_state.hpp>
 #include <wallet/api/live_streams.hpp>
+#include <wallet/api/notifier.hpp>
 #include <wallet/api/payment_intake.hpp>
 #include <wallet/coin/node_client.hpp>
 #include <wallet/custody/signer.hpp>
@@ -38,6 +39,8 @@ struct Settings {
     /// The HMAC secret that all wallet instances on the database share. Server::open() sets it.
     std::string shared_secret{};
     AccessSettings access{};
+    /// Sends notifications, and matches chat accounts by their email addresses. May be null.
+    std::shared_ptr<Notifier> notifier{};
 };
 
 /// The progress of the background job that compares all balances with the ledger.
@@ -54,7 +57,7 @@ class Context {
         : settings(std::move(server_settings)),
           coin(std::move(deployed_coin)),
           database_pool(settings.database) {}
-    ~Context() { access.stop(); }
+    ~Context();
 
     /// A callback that sends a delayed HTTP response if it is ready, and returns true if it has
     /// sent it. It must send the response when `timed_out` is true, because it is not called again.
@@ -73,6 +76,9 @@ class Context {
     /// Makes the sender look for new payments now. Call it after storing payments whose
     /// result no response waits for.
     void wake_worker() { outbox.notify_sender({.scan = true}); }
+
+    /// Tells the open pages of these accounts that they have a new notification.
+    void notified(std::span<const Address> accounts);
 
     /// Makes the server run all background jobs (jobs.hpp) soon.
     void wake_jobs() { static_cast<void>(job_wakeup_.try_push(true)); }

@@ -9,8 +9,6 @@ namespace {
 
 constexpr std::pair<char, std::string_view> SLACK_ENTITIES[] = {
     {'&', "&amp;"}, {'<', "&lt;"}, {'>', "&gt;"}};
-/// The categories that the wallet's pages offer.
-constexpr std::string_view BONUS_CATEGORIES[] = {"teamwork", "help", "idea", "customers"};
 constexpr size_t RECIPIENT_WORDS_MAX = 5;
 
 /// Returns the readable form of the markup between angle brackets, with its entities still encoded.
@@ -61,6 +59,20 @@ std::string take_recipient(std::string_view& text) {
     return out;
 }
 
+/// Returns the ID of the value that a word names as a hashtag, or an empty string.
+std::string value_for_hashtag(std::string_view word,
+                              std::span<const payments::CompanyValue> values) {
+    const std::string tag = payments::search_form(word);
+    for (const payments::CompanyValue& value : values) {
+        for (const std::string* name : {&value.id, &value.name, &value.name_ja}) {
+            if (!name->empty() && tag == payments::search_form("#" + *name)) {
+                return value.id;
+            }
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 std::string decode_slack_text(std::string_view text) {
@@ -92,7 +104,8 @@ std::string escape_slack_text(std::string_view text) {
     return out;
 }
 
-ChatCommand parse_chat_command(std::string_view text) {
+ChatCommand parse_chat_command(std::string_view text,
+                               std::span<const payments::CompanyValue> values) {
     using Kind = ChatCommand::Kind;
     ChatCommand out{.kind = Kind::bonus};
     text = payments::trim_spaces(text);
@@ -111,6 +124,9 @@ ChatCommand parse_chat_command(std::string_view text) {
         if (verb == payments::search_form("ヘルプ")) {
             return {.kind = Kind::japanese_help};
         }
+        if (arguments.empty() && (verb == "balance" || verb == "残高")) {
+            return {.kind = Kind::balance};
+        }
         if (verb == "link") {
             // A code that is pasted from the Profile page can arrive formatted as code.
             std::string code = payments::search_form(arguments);
@@ -124,12 +140,8 @@ ChatCommand parse_chat_command(std::string_view text) {
     }
     out.amount = take_word(rest);
     std::string_view after_tag = rest;
-    const std::string tag = payments::search_form(take_word(after_tag));
-    if (tag.starts_with('#') && std::ranges::count(BONUS_CATEGORIES, tag.substr(1)) != 0) {
-        out.category = tag.substr(1);
-        rest = after_tag;
-    }
-    out.message = rest;
+    out.category = value_for_hashtag(take_word(after_tag), values);
+    out.message = out.category.empty() ? rest : after_tag;
     return out;
 }
 

@@ -2,6 +2,9 @@
 // https://api.slack.com/reference/surfaces/formatting
 #pragma once
 
+#include <wallet/payments/company.hpp>
+
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -15,7 +18,7 @@ namespace otento::api {
 
 /// What a user typed after the slash command. All texts are decoded.
 struct ChatCommand {
-    enum class Kind { help, japanese_help, link, unlink, bonus };
+    enum class Kind { help, japanese_help, balance, link, unlink, bonus };
 
     Kind kind = Kind::help;
     std::string code{};     ///< The code of a `link` command.
@@ -23,11 +26,13 @@ struct ChatCommand {
     /// The name or email address of a recipient who was not mentioned.
     std::string recipient{};
     std::string amount{};
-    std::string category{};  ///< Empty if the message does not start with a category's hashtag.
+    std::string category{};  ///< Empty if the message does not start with a value's hashtag.
     std::string message{};
 };
 /// Splits the text of a slash command. The parts of a bonus that are missing stay empty.
-[[nodiscard]] ChatCommand parse_chat_command(std::string_view text);
+/// @param values  A hashtag may be a value's ID, or one of its names without spaces.
+[[nodiscard]] ChatCommand parse_chat_command(std::string_view text,
+                                             std::span<const payments::CompanyValue> values = {});
 
 /// Returns true if the wallet may post to a command's response URL. It must be below `base_url`,
 /// which ends with a slash, or at one of Slack's hosts if `base_url` is empty.

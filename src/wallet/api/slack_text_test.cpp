@@ -22,14 +22,19 @@ TEST(SlackText, escapes_what_it_sends) {
 }
 
 TEST(SlackText, splits_a_bonus_at_any_kind_of_space) {
-    const auto parts = [](std::string_view text) {
-        const ChatCommand command = parse_chat_command(text);
+    const std::vector<payments::CompanyValue> values{{"help", "Helping out", "助け合い"},
+                                                     {"idea", "Great idea", ""}};
+    const auto parts = [&](std::string_view text) {
+        const ChatCommand command = parse_chat_command(text, values);
         return command.mention + "|" + command.recipient + "|" + command.amount + "|" +
                command.category + "|" + command.message;
     };
     EXPECT_EQ(parts(" <@U1|Ben Birch>\u00a0２０\u3000ありがとう "), "U1||２０||ありがとう");
     EXPECT_EQ(parts("@Ben Birch 5 #Idea a  b"), "|Ben Birch|5|idea|a  b");
     EXPECT_EQ(parts("<mailto:b@x|b@x> 5 <#C1|help> x"), "|b@x|5|help|x");
+    EXPECT_EQ(parts("<@U1> 5 ＃助け合い x"), "U1||5|help|x");
+    EXPECT_EQ(parts("<@U1> 5 #GreatIdea x"), "U1||5|idea|x");
+    EXPECT_EQ(parts("<@U1> 5 # x"), "U1||5||# x");
     EXPECT_EQ(parts("<@U1> 5 #launch day"), "U1||5||#launch day");
     EXPECT_EQ(parts("<@U1> <@U2> 5 x"), "U1||@U2||5 x") << "a second recipient is no amount";
     EXPECT_EQ(parts("&lt;@U1&gt; 5 x"), "|<@U1>|5||x") << "typed brackets are no mention";
@@ -40,6 +45,8 @@ TEST(SlackText, recognizes_the_other_commands) {
     EXPECT_EQ(parse_chat_command("").kind, Kind::help);
     EXPECT_EQ(parse_chat_command("Help").kind, Kind::help);
     EXPECT_EQ(parse_chat_command("ﾍﾙﾌﾟ").kind, Kind::japanese_help);
+    EXPECT_EQ(parse_chat_command("Balance").kind, Kind::balance);
+    EXPECT_EQ(parse_chat_command("残高").kind, Kind::balance);
     EXPECT_EQ(parse_chat_command("unlink").kind, Kind::unlink);
     EXPECT_EQ(parse_chat_command("Link\u3000`AB12` ").code, "ab12");
     EXPECT_EQ(parse_chat_command("@Link 5 x").kind, Kind::bonus);

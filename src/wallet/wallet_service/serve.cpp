@@ -23,14 +23,22 @@
 namespace otento::wallet_service {
 namespace {
 
-/// Returns the first line of a file, or an empty string if `path` is empty.
-Result<std::string, std::string> read_secret(const std::string& path) {
+/// Returns the first line of a file, or `fallback` if `path` is empty.
+Result<std::string, std::string> read_secret(const std::string& path,
+                                             const std::string& fallback = {}) {
     if (path.empty()) {
-        return std::string();
+        return fallback;
     }
     auto line = text::read_first_line(path);
     return line ? Result<std::string, std::string>(*std::move(line))
                 : Err(std::string(line.error().message));
+}
+
+Result<notify::Options, std::string> load_notify_options(const ServeOptions& options) {
+    notify::Options out = options.notifications;
+    TRY(out.smtp.password, read_secret(options.smtp_password_file, out.smtp.password));
+    TRY(out.slack.token, read_secret(options.slack_token_file, out.slack.token));
+    return notify::check_options(std::move(out));
 }
 
 /// Returns the OpenID Connect client, or null if no issuer is configured.
@@ -106,6 +114,7 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
         return Err(fmt::format("there is no wallet in {}; run 'otento-wallet init' to create one",
                                storage.directory));
     }
+    TRY(auto notifications, load_notify_options(options));
     std::unique_ptr<SignerProcess> child;
     std::string socket = options.signer_socket;
     if (socket.empty()) {
@@ -117,7 +126,7 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                 environment));
     }
     TRY(auto provider, make_provider(options));
-    TRY(std::string chat_secret, read_secret(options.chat_secret_file));
+    TRY(std::string chat_secret, read_secret(options.chat_secret_file, options.chat_secret));
     const api::Settings settings{.database = storage.database_location(),
                                  .nodes = options.nodes,
                                  .signer = std::make_shared<custody::RemoteSigner>(socket),
@@ -126,7 +135,8 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .admin_group = options.admin_group,
                                  .auditor_group = options.auditor_group,
                                  .provider = std::move(provider),
-                                 .access = options.access};
+                                 .access = options.access,
+                                 .notifier = notify::make_notifier(std::move(notifications))};
     raise_file_limit();  // Each open page holds a connection.
     api::install_features({social::feature(), treasury::feature(), shop::feature(),
                            directory::feature(), notify::feature()});

@@ -3,6 +3,7 @@
 
 #include <wallet/api/access_state.hpp>
 #include <wallet/identity/provider.hpp>
+#include <wallet/notify/options.hpp>
 #include <wallet/wallet_service/options.hpp>
 
 #include <vector>
@@ -32,12 +33,17 @@ struct ServeOptions {
     identity::ProviderOptions provider{};
     /// The file that contains the OAuth client secret. Empty if the client has no secret.
     std::string client_secret_file{};
-    /// The file that contains the secret with which the chat service signs commands. Empty disables
-    /// chat commands.
+    /// The file that contains the secret with which the chat service signs commands. If it is
+    /// empty, `chat_secret` applies.
     std::string chat_secret_file{};
     std::string admin_group{};    ///< The identity provider group whose members are administrators.
     std::string auditor_group{};  ///< The identity provider group whose members are auditors.
     api::AccessSettings access{};
+    std::string chat_secret{};  ///< Without a secret, chat commands are disabled.
+    notify::Options notifications{};
+    /// The files whose first lines replace the secrets in `notifications`. Each may be empty.
+    std::string smtp_password_file{};
+    std::string slack_token_file{};
 };
 /// Serves the API and web pages until a stop is requested or the wallet's own signer exits. Call it
 /// before the process starts a second thread, because it may fork the signer.

@@ -1,0 +1,204 @@
+#include <wallet/notify/webhooks.hpp>
+
+#include <common/base/base64.hpp>
+#include <common/base/random.hpp>
+#include <common/base/utc_time.hpp>
+#include <common/jsonrpc/writer.hpp>
+#include <common/jwt/sign.hpp>
+#include <wallet/money/amount.hpp>
+#include <wallet/notify/addresses.hpp>
+#include <wallet/notify/error_codes.hpp>
+#include <wallet/notify/transport.hpp>
+#include <wallet/payments/events.hpp>
+#include <wallet/payments/history.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::notify {
+namespace {
+
+using payments::Error;
+using payments::Outcome;
+
+constexpr size_t WEBHOOK_URL_BYTES_MAX = 2'000;
+constexpr size_t WEBHOOK_KEY_BYTES = 32;
+constexpr std::string_view WEBHOOK_TOPICS[] = {"bonus", "payment", "redemption"};
+
+/// Pairs of an activity's type and its event's type. The latter starts with the topic.
+constexpr std::pair<std::string_view, std::string_view> WEBHOOK_TYPES[] = {
+    {BONUS_RECEIVED, "bonus.given"},
+    {REACTION_RECEIVED, "bonus.reaction"},
+    {TRANSFER_RECEIVED, "payment.transferred"},
+    {MINT_RECEIVED, "payment.minted"},
+    {COINS_BURNED, "payment.burned"},
+    {payments::PAYMENT_REVERSED, payments::PAYMENT_REVERSED},
+    {payments::REDEMPTION_CREATED, payments::REDEMPTION_CREATED},
+    {payments::REDEMPTION_FULFILLED, payments::REDEMPTION_FULFILLED},
+    {payments::REDEMPTION_REFUNDED, payments::REDEMPTION_REFUNDED}};
+
+Outcome<void> check_webhook_url(const std::string& text, bool allow_private) {
+    const auto url = text.size() > WEBHOOK_URL_BYTES_MAX ? std::nullopt : parse_url(text);
+    if (!url || url->has_login ||
+        (url->scheme != "https" &&
+         (url->scheme != "http" || !allow_private || !is_loopback(url->host)))) {
+        return Err(Error(INVALID_WEBHOOK,
+                         "the webhook's URL must start with https://, have at most 2000 ASCII "
+                         "characters and contain no user name or password"));
+    }
+    // The transport checks every connection. This only reports an obvious case early.
+    const auto address = parse_ip_address(url->host);
+    if (!allow_private && address && !is_public_address(*address)) {
+        return Err(Error(INVALID_WEBHOOK,
+                         "the webhook's host has a private or local address; use a public server "
+                         "or set --webhooks-allow-private"));
+    }
+    return {};
+}
+
+/// Makes changes to webhooks run one at a time.
+Outcome<void> lock_webhooks(sql::Database& database) {
+    TRY_VOID(database.run(database.locking("SELECT last_seq FROM notification_state")));
+    return {};
+}
+
+void write_party(jsonrpc::Writer& out, std::string_view key,
+                 const std::optional<payments::User>& user) {
+    out.key(key);
+    if (!user) {
+        out.null();
+        return;
+    }
+    out.begin_object().key("id").string(user->id).key("name").string(
+        payments::colleague_name(*user));
+    out.key("email").string(user->email_trusted ? user->email : "").end_object();
+}
+
+void write_event_data(jsonrpc::Writer& out, const Activity& activity, std::string_view topic) {
+    const Notification& facts = activity.facts;
+    if (topic == "redemption") {
+        out.key("redemption").string(facts.subject).key("reward").string(facts.text);
+        write_party(out, "user", activity.for_admins ? facts.actor : activity.user);
+        return;
+    }
+    if (facts.type == payments::PAYMENT_REVERSED) {
+        out.key("transaction").string(facts.subject);
+        return;
+    }
+    out.key("transaction").string(activity.transaction);
+    if (topic == "bonus") {
+        out.key("post").string(activity.post);
+    }
+    write_party(out, "from", facts.actor);
+    write_party(out, "to", activity.user);
+    out.key("fromAddress").string(activity.from_address);
+    out.key("toAddress").string(activity.to_address);
+    if (facts.type == BONUS_RECEIVED) {
+        out.key("value").string(facts.category).key("message").string(facts.text);
+    } else if (facts.type == REACTION_RECEIVED) {
+        out.key("emoji").string(facts.text);
+    }
+}
+
+}  // namespace
+
+Outcome<std::vector<Webhook>> list_webhooks(sql::Database& database) {
+    TRY(const auto rows,
+        database.run(
+            "SELECT id, url, topics, secret, created_ms FROM webhooks ORDER BY created_ms, id"));
+    std::vector<Webhook> out;
+    for (const sql::Row& row : rows) {
+        Webhook webhook{.id = row.text(0),
+                        .url = row.text(1),
+                        .secret = row.text(3),
+                        .created_ms = static_cast<uint64_t>(row.number(4))};
+        for (const std::string_view topic : WEBHOOK_TOPICS) {
+            if (row.text(2).contains(topic)) {
+                webhook.topics.emplace_back(topic);
+            }
+        }
+        out.push_back(std::move(webhook));
+    }
+    return out;
+}
+
+Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted, bool allow_private) {
+    TRY_VOID(check_webhook_url(wanted.url, allow_private));
+    std::ranges::sort(wanted.topics);
+    wanted.topics.erase(std::ranges::unique(wanted.topics).begin(), wanted.topics.end());
+    if (wanted.topics.empty() || !std::ranges::includes(WEBHOOK_TOPICS, wanted.topics)) {
+        return Err(
+            Error(INVALID_WEBHOOK,
+                  "the webhook's events must be one or more of bonus, payment and redemption"));
+    }
+    Bytes key(WEBHOOK_KEY_BYTES, 0);
+    secure_random(key);
+    wanted.id = payments::new_id();
+    wanted.secret = to_base64(key);
+    wanted.created_ms = payments::now_ms();
+    return sql::transact(database, [&]() -> Outcome<Webhook> {
+        TRY_VOID(lock_webhooks(database));
+        TRY(const auto existing, list_webhooks(database));
+        if (existing.size() >= WEBHOOKS_MAX) {
+            return Err(Error(
+                INVALID_WEBHOOK,
+                fmt::format("the wallet already has {} webhooks; delete one first", WEBHOOKS_MAX)));
+        }
+        TRY_VOID(database.run(
+            "INSERT INTO webhooks(id, url, topics, secret, created_ms) VALUES ($1, $2, $3, $4, $5)",
+            {wanted.id, wanted.url, fmt::format("{}", fmt::join(wanted.topics, " ")), wanted.secret,
+             static_cast<int64_t>(wanted.created_ms)}));
+        TRY_VOID(database.run("INSERT INTO destinations(id) VALUES ($1)", {wanted.id}));
+        return wanted;
+    });
+}
+
+Outcome<std::string> delete_webhook(sql::Database& database, const std::string& id) {
+    return sql::transact(database, [&]() -> Outcome<std::string> {
+        TRY_VOID(lock_webhooks(database));
+        TRY(const auto rows,
+            database.run("DELETE FROM webhooks WHERE id = $1 RETURNING url", {id}));
+        if (rows.empty()) {
+            return Err(Error(WEBHOOK_NOT_FOUND, "no webhook has this ID"));
+        }
+        // Without their destination, the messages are never claimed or counted, and they expire.
+        TRY_VOID(database.run("DELETE FROM destinations WHERE id = $1", {id}));
+        return rows[0].text(0);
+    });
+}
+
+std::optional<WebhookEvent> webhook_event(const Activity& activity, const payments::Coin& coin) {
+    const Notification& facts = activity.facts;
+    const auto* const found =
+        std::ranges::find(WEBHOOK_TYPES, facts.type, [](const auto& pair) { return pair.first; });
+    if (found == std::end(WEBHOOK_TYPES)) {
+        return std::nullopt;
+    }
+    const std::string_view type = found->second;
+    const std::string_view topic = type.substr(0, type.find('.'));
+    jsonrpc::Writer out;
+    out.begin_object().key("type").string(type);
+    out.key("timestamp").string(utc_time_text(facts.at_ms / 1'000));
+    out.key("data").begin_object();
+    write_event_data(out, activity, topic);
+    out.key("amount").string(money::format_amount(facts.amount, coin.decimals));
+    out.key("symbol").string(coin.symbol).end_object().end_object();
+    // Each party of a reversal has an event of their own.
+    return WebhookEvent{
+        .topic = topic,
+        .id = facts.type == payments::PAYMENT_REVERSED ? "reversal " + facts.subject : activity.id,
+        .payload = out.take()};
+}
+
+std::vector<std::string> webhook_headers(const Webhook& webhook, std::string_view message_id,
+                                         uint64_t time_s, std::string_view payload) {
+    const std::string content = fmt::format("{}.{}.{}", message_id, time_s, payload);
+    const Bytes signature =
+        jwt::hmac_sha256(from_base64(webhook.secret).value_or(Bytes{}), bytes_of(content));
+    return {"Content-Type: application/json", "User-Agent: otento-wallet",
+            fmt::format("webhook-id: {}", message_id), fmt::format("webhook-timestamp: {}", time_s),
+            "webhook-signature: v1," + to_base64(signature)};
+}
+
+}  // namespace otento::notify
