@@ -104,6 +104,7 @@ await suite('rewards and payment requests', async () => {
             (await chidori.get('/api/history')).some(({ type, message }) => type === 'burn' && message === 'Reward: =Ristretto'));
         assert.equal((await finish(admin, '/api/admin/redemptions/fulfill', { id: first.id })).status, 'fulfilled');
         assert.equal((await refund(first, 'k', chidori)).status, 403);
+        assert.equal((await admin.get(`/api/admin/reversal?transaction=${first.transaction}`)).possible, false);
         assert.equal((await refund(first)).reason, 'Out of beans');
         assert.equal((await finish(admin, '/api/admin/redemptions/fulfill', { id: first.id })).status, 409);
         assert.deepEqual([await chidori.balance(), await stockOf(coffee)], [before, 2]);

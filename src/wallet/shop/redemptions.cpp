@@ -19,6 +19,9 @@
 namespace otento::shop {
 namespace {
 
+/// The kind of a refund's audit event, as it is stored and shown in the API.
+constexpr const char* REFUND_ACTION = "refund";
+
 // The starts of the messages in the user's history, which end with the reward's name.
 constexpr payments::Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
 constexpr payments::Wording REFUND_MESSAGE{"Refund: ", "特典の払い戻し："};
@@ -257,19 +260,35 @@ Outcome<Redemption> lock_and_settle(const Services& services, const std::string&
 }
 
 /// Fails unless the treasury has burned the redemption's price and has not returned it.
-Outcome<void> check_paid(sql::Database& database, const Redemption& redemption) {
+Outcome<void> check_paid(const Redemption& redemption) {
     if (redemption.payment.state != Payment::State::done) {
         return Err(Error(REDEMPTION_STATUS_CONFLICT,
                          "this redemption is not paid: its payment is pending or has failed"));
     }
-    TRY(const auto reversals,
-        database.run("SELECT 1 FROM reversals WHERE tx = $1 AND state <> 'failed'",
-                     {redemption.payment.transaction}));
-    if (!reversals.empty() || redemption.status() == RedemptionStatus::refunding ||
+    if (redemption.status() == RedemptionStatus::refunding ||
         redemption.status() == RedemptionStatus::refunded) {
         return Err(Error(REDEMPTION_STATUS_CONFLICT,
                          "the coins of this redemption have already been returned"));
     }
+    return {};
+}
+
+/// Appends a refund to the audit log. It only undoes a burn, so it does not count against the
+/// approval limit.
+Outcome<void> record_refund(const payments::AdminContext& context, const Redemption& redemption,
+                            const Payment& mint, const std::string& reason) {
+    TRY(const std::string user, payments::user_label(context.database, redemption.user.id));
+    const payments::Action action{
+        .kind = REFUND_ACTION,
+        .user_id = redemption.user.id,
+        .amount = redemption.price,
+        .recipients = 1,
+        .note = reason,
+        .description = fmt::format("refund {} {} to {} for the reward \"{}\", \"{}\"",
+                                   money::format_amount(redemption.price, context.coin.decimals),
+                                   context.coin.symbol, user, redemption.reward_name, reason)};
+    const payments::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
+    TRY_VOID(payments::record_action(context, {.action = action, .operations = {&operation, 1}}));
     return {};
 }
 
@@ -305,7 +324,7 @@ Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
     sql::Database& database = context.database;
     return payments::transact_as_admin(database, [&]() -> Outcome<Redemption> {
         TRY(const Redemption redemption, lock_and_settle(services_of(context), id));
-        TRY_VOID(check_paid(database, redemption));
+        TRY_VOID(check_paid(redemption));
         if (redemption.fulfilled_ms == 0) {
             TRY_VOID(database.run(
                 "UPDATE redemptions SET status = 'fulfilled', fulfilled_ms = $2 WHERE id = $1",
@@ -337,7 +356,7 @@ Outcome<Redemption> refund_redemption(const payments::AdminContext& context,
                                   redemption.refund_key == context.idempotency_key)) {
             return redemption;
         }
-        TRY_VOID(check_paid(context.database, redemption));
+        TRY_VOID(check_paid(redemption));
         if (!redemption.user.active) {
             return Err(Error(payments::USER_NOT_FOUND,
                              "cannot refund the redemption because its user is disabled; enable "
@@ -346,15 +365,7 @@ Outcome<Redemption> refund_redemption(const payments::AdminContext& context,
         TRY(const Payment mint, create_refund(services, redemption));
         TRY_VOID(context.database.run(
             UPDATE_REFUND, {id, mint.id, context.idempotency_key, context.admin.id, reason}));
-        // A refund only undoes a burn, so it does not count against the approval limit.
-        const payments::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
-        TRY_VOID(payments::record_action(
-            context, {.action = {.kind = std::string(payments::to_string(mint.kind)),
-                                 .user_id = redemption.user.id,
-                                 .amount = redemption.price,
-                                 .recipients = 1,
-                                 .note = fmt::format("{} ({})", mint.note, reason)},
-                      .operations = {&operation, 1}}));
+        TRY_VOID(record_refund(context, redemption, mint, reason));
         return lock_and_settle(services, id);
     });
 }

@@ -96,15 +96,11 @@ TEST_F(ShopTest, does_not_refund_a_payment_that_failed_after_a_ledger_restore) {
     EXPECT_EQ(stock(), 5);
 }
 
-TEST_F(ShopTest, does_not_refund_a_reversed_payment_or_to_a_disabled_user) {
-    const std::string reversed = paid_redemption(jo);
-    ASSERT_TRUE(database->run("INSERT INTO reversals(tx, state, reason) VALUES ($1, 'done', '')",
-                              {read_redemption(*database, reversed)->payment.transaction}));
-    EXPECT_EQ(refund(reversed).error().code, REDEMPTION_STATUS_CONFLICT);
+TEST_F(ShopTest, does_not_refund_to_a_disabled_user) {
     const std::string of_leaver = paid_redemption(kim);
     ASSERT_TRUE(payments::update_user(*database, kim.id, {.active = false}));
     EXPECT_EQ(refund(of_leaver).error().code, payments::USER_NOT_FOUND);
-    EXPECT_EQ(minted(jo) + minted(kim), 0);
+    EXPECT_EQ(minted(kim), 0);
 }
 
 TEST_F(ShopTest, refunds_a_merged_account_once_without_using_the_approval_limit) {
