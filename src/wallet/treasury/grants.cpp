@@ -4,6 +4,7 @@
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/admin_operations.hpp>
 #include <wallet/payments/events.hpp>
+#include <wallet/payments/history.hpp>
 
 #include <fmt/format.h>
 
@@ -39,10 +40,8 @@ constexpr std::string_view SELECT_QUEUED_USER = R"(
            (SELECT 1 FROM allowance_batches WHERE payment = g.payment)
     FROM people p LEFT JOIN allowance_grants g ON g.address = p.address WHERE p.id = $1)";
 
-// Appending '' keeps the database from reading the index of all bonuses.
-constexpr std::string_view SELECT_GIVEN = R"(
-    SELECT amount FROM entries
-    WHERE sender = $1 AND (block, position) > ($2, $3) AND kind || '' = 'bonus')";
+constexpr std::string_view SELECT_GIVEN =
+    "SELECT amount FROM entries WHERE sender = $1 AND {} = {} AND (block, position) > ($2, $3)";
 
 constexpr std::string_view SELECT_FINISHED_BATCHES = R"(
     SELECT b.payment, b.people, p.state, p.failure, p.amount, p.category
@@ -139,7 +138,9 @@ Outcome<void> subtract_given(sql::Database& database, const Schedule& schedule,
     for (const Change& change : changes) {
         keys.push_back({change.grant.address, start[0].number(0), start[0].number(1)});
     }
-    TRY(const auto given, database.run_each(SELECT_GIVEN, std::move(keys)));
+    static const std::string QUERY = fmt::format(SELECT_GIVEN, payments::ENTRY_TYPE,
+                                                 static_cast<int>(payments::EntryType::bonus));
+    TRY(const auto given, database.run_each(QUERY, std::move(keys)));
     for (size_t i = 0; i < changes.size(); ++i) {
         uint256& value = changes[i].value;
         for (const sql::Row& row : given[i]) {
