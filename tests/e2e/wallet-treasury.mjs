@@ -208,7 +208,8 @@ function testReversals() {
         await restartAt(wallet, tokyo('2031-05-10T15:00'));
         assert.equal((await reverse([payment])).state, 'done');
         assert.deepEqual([await read('totalSupply'), ...await balances(fuyu)], [supply, 0]);
-        await assert.rejects(reverse([await finish(aoi, '/api/admin/burn', { person: emi.id, amount: '1' })]), { status: 409 });
+        const reward = await aoi.post('/api/admin/rewards', { name: 'Coffee', price: '1' });
+        await assert.rejects(reverse([await finish(emi, '/api/redemptions', { reward: reward.id, price: '1' })]), { status: 409 });
         await assert.rejects(preview({ transaction: 'nonsense' }), { status: 404 });
     });
 }
@@ -221,6 +222,7 @@ function testApprovals() {
         await aoi.post('/api/admin/limit', { amount: '1200' });
         const payment = await daichi.settle(emi, '1300', 'car');
         assert.equal((await preview(payment)).needsApproval, true);
+        assert.deepEqual(await aoi.get('/api/admin/allowance-preview?department=Sales&amount=1201'), { users: 1, total: '1201.00', needsApproval: true });
         const proposed = [await aoi.post(SCHEDULE, { interval: 'monthly', amount: '130' }),
             await aoi.post(OVERRIDES, { department: 'Empty', amount: '1201' }), await reverse([payment])];
         assert.deepEqual((await proposals()).map(({ kind }) => kind), ['schedule', 'schedule', 'reversal']);

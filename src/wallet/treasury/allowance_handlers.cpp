@@ -3,6 +3,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/money/amount.hpp>
+#include <wallet/payments/employees.hpp>
 #include <wallet/payments/user_text.hpp>
 #include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
@@ -119,15 +120,58 @@ HandlerResult get_overrides(Request& request) {
     return api::json(out.end_array().key("next").string(next).end_object().take());
 }
 
-HandlerResult post_override(Request& request) {
-    Override change{.department = std::string(payments::trim_spaces(request.value("department"))),
-                    .user_id = request.value("user")};
+Outcome<Override> read_override(const Request& request) {
+    Override change{.user_id = request.value("user")};
+    TRY(change.department, payments::parse_department(request.value("department")));
     if (!request.value("amount").empty()) {
         TRY(change.amount,
             payments::parse_coin_amount(request.context.coin, request.value("amount")));
     }
+    return change;
+}
+
+HandlerResult post_override(Request& request) {
+    TRY(const Override change, read_override(request));
     TRY(const Submission submission, change_override(request.admin_context(), change));
     return api::respond_to_submission(request, submission);
+}
+
+Outcome<ChangePreview> preview_change(const Request& request) {
+    if (request.value("interval").empty()) {
+        TRY(const Override change, read_override(request));
+        return preview_override(request.admin_context(), change);
+    }
+    const auto interval = interval_from(request.value("interval"));
+    if (!interval) {
+        return Err(Error(payments::INVALID_REQUEST, "the interval must be off, weekly or monthly"));
+    }
+    TRY(const uint256 amount,
+        payments::parse_coin_amount(request.context.coin, request.value("amount")));
+    return preview_schedule(request.admin_context(), *interval, amount);
+}
+
+HandlerResult get_change_preview(Request& request) {
+    TRY(const ChangePreview preview, preview_change(request));
+    jsonrpc::Writer out;
+    out.begin_object().key("users").number(preview.users);
+    out.key("total").string(money::format_amount(preview.total, request.context.coin.decimals));
+    out.key("needsApproval").boolean(preview.needs_approval);
+    return api::json(out.end_object().take());
+}
+
+api::Route change_preview_route() {
+    return {.method = "GET",
+            .path = "/api/admin/allowance-preview",
+            .access = api::Access::admin,
+            .description = "Preview a change to the allowance schedule or to an override",
+            .fields = {{"interval", "For the schedule: off, weekly or monthly", false},
+                       {"department", "For an override: the department's name", false},
+                       {"user", "For an override: the user's ID, instead of a department", false},
+                       {"amount", "The allowance, or empty to remove an override", false}},
+            .response_description =
+                "The number of users that the change applies to, their total for one period, and "
+                "whether the change needs approval.",
+            .handler = get_change_preview};
 }
 
 Outcome<Submission> carry_out_schedule(Request& request, const payments::AuditRecord& record) {
@@ -198,6 +242,7 @@ void add_allowance_handlers(api::Feature& out) {
          .response_description = "The state 'done' or, above your approval limit, a proposal with "
                                  "the state 'proposed'.",
          .handler = post_override});
+    out.routes.push_back(change_preview_route());
 }
 
 }  // namespace otento::treasury

@@ -12,8 +12,6 @@ namespace {
 
 using payments::Action;
 
-constexpr size_t OVERRIDE_DEPARTMENT_BYTES_MAX = 300;
-
 constexpr std::string_view UPSERT_OVERRIDE = R"(
     INSERT INTO allowance_overrides(person, department, amount) VALUES ($1, $2, $3)
     ON CONFLICT (person, department) DO UPDATE SET amount = excluded.amount)";
@@ -62,9 +60,9 @@ Outcome<void> apply_change(const AdminContext& context, const Action& action) {
 }
 
 /// Applies or proposes a change once. `complete` adds the description, the number of users and the
-/// amount that counts against the limit.
+/// amount that counts against the limit, and returns those users' total for one period.
 Outcome<Submission> submit_change(const AdminContext& context, Action action,
-                                  const std::function<Outcome<void>(Action&)>& complete) {
+                                  const std::function<Outcome<uint256>(Action&)>& complete) {
     std::string selection;
     for (const auto& [name, value] : action.details) {
         selection += fmt::format("{}={}\n", name, value);
@@ -109,11 +107,12 @@ Outcome<std::string> describe_override(const AdminContext& context, const Overri
                          : fmt::format("remove the allowance override of {}", user);
 }
 
-Outcome<void> complete_override(const AdminContext& context, const Override& change,
-                                Action& action) {
+Outcome<uint256> complete_override(const AdminContext& context, const Override& change,
+                                   Action& action) {
     sql::Database& database = context.database;
     TRY(const Schedule schedule, read_schedule(database, payments::now_ms()));
-    uint256 fallback = schedule.amount;
+    // While the schedule is off, one administrator can store any default, so it covers nothing.
+    uint256 fallback = schedule.interval == Interval::off ? uint256{} : schedule.amount;
     if (change.user_id.empty()) {
         TRY(const auto rows, database.run(COUNT_DEPARTMENT, {change.department}));
         action.recipients = static_cast<uint64_t>(rows[0].number(0));
@@ -126,12 +125,13 @@ Outcome<void> complete_override(const AdminContext& context, const Override& cha
         action.recipients = 1;
     }
     TRY(const uint256 before, override_or(database, change, fallback));
-    if (const uint256 after = change.amount.value_or(fallback); after > before) {
+    const uint256 after = change.amount.value_or(fallback);
+    if (after > before) {
         // An empty department counts as one user, because users can be moved into it.
         action.amount = after * uint256(std::max<uint64_t>(action.recipients, 1));
     }
     TRY(action.description, describe_override(context, change));
-    return {};
+    return after * uint256(action.recipients);
 }
 
 std::string describe_schedule(Interval interval, const std::string& amount) {
@@ -143,21 +143,43 @@ std::string describe_schedule(Interval interval, const std::string& amount) {
                : fmt::format("renew allowances every month with a default of {}", amount);
 }
 
+Outcome<uint256> complete_schedule(const AdminContext& context, Interval interval,
+                                   const uint256& amount, Action& action) {
+    TRY(const Schedule before, read_schedule(context.database, payments::now_ms()));
+    TRY(const Budget budget, read_budget(context.database, amount));
+    action.recipients = budget.users;
+    // Another interval can bring the next renewal forward.
+    if (interval != Interval::off && (interval != before.interval || amount > before.amount)) {
+        action.amount = std::max(budget.total, amount);
+    }
+    action.description = describe_schedule(interval, with_symbol(context.coin, amount));
+    return budget.total;
+}
+
+Outcome<void> validate_override(const Override& change) {
+    if (change.department.empty() == change.user_id.empty()) {
+        return Err(Error(payments::INVALID_REQUEST,
+                         "an override needs either the field 'department' or the field 'user'"));
+    }
+    TRY_VOID(payments::check_summable(change.amount.value_or(uint256{})));
+    return {};
+}
+
+Outcome<ChangePreview> preview_of(const AdminContext& context, const Action& action,
+                                  const uint256& total) {
+    TRY(const auto usage,
+        payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
+    return ChangePreview{
+        .users = action.recipients, .total = total, .needs_approval = !usage.allows(action.amount)};
+}
+
 }  // namespace
 
 Outcome<Submission> change_schedule(const AdminContext& context, Interval interval,
                                     const uint256& amount) {
     TRY_VOID(payments::check_summable(amount));
-    const auto complete = [&](Action& action) -> Outcome<void> {
-        TRY(const Schedule before, read_schedule(context.database, payments::now_ms()));
-        TRY(const Budget budget, read_budget(context.database, amount));
-        action.recipients = budget.users;
-        // Another interval can bring the next renewal forward.
-        if (interval != Interval::off && (interval != before.interval || amount > before.amount)) {
-            action.amount = std::max(budget.total, amount);
-        }
-        action.description = describe_schedule(interval, with_symbol(context.coin, amount));
-        return {};
+    const auto complete = [&](Action& out) {
+        return complete_schedule(context, interval, amount, out);
     };
     return submit_change(
         context,
@@ -168,16 +190,7 @@ Outcome<Submission> change_schedule(const AdminContext& context, Interval interv
 }
 
 Outcome<Submission> change_override(const AdminContext& context, const Override& change) {
-    if (change.department.empty() == change.user_id.empty()) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "an override needs either the field 'department' or the field 'user'"));
-    }
-    if (change.department.size() > OVERRIDE_DEPARTMENT_BYTES_MAX) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         fmt::format("the department's name is longer than {} bytes",
-                                     OVERRIDE_DEPARTMENT_BYTES_MAX)));
-    }
-    TRY_VOID(payments::check_summable(change.amount.value_or(uint256{})));
+    TRY_VOID(validate_override(change));
     Action action{.kind = SCHEDULE_ACTION, .user_id = change.user_id};
     if (change.user_id.empty()) {
         action.details["department"] = change.department;
@@ -188,6 +201,21 @@ Outcome<Submission> change_override(const AdminContext& context, const Override&
         change.amount ? money::format_amount(*change.amount, context.coin.decimals) : "";
     return submit_change(context, std::move(action),
                          [&](Action& out) { return complete_override(context, change, out); });
+}
+
+Outcome<ChangePreview> preview_schedule(const AdminContext& context, Interval interval,
+                                        const uint256& amount) {
+    TRY_VOID(payments::check_summable(amount));
+    Action action;
+    TRY(const uint256 total, complete_schedule(context, interval, amount, action));
+    return preview_of(context, action, total);
+}
+
+Outcome<ChangePreview> preview_override(const AdminContext& context, const Override& change) {
+    TRY_VOID(validate_override(change));
+    Action action;
+    TRY(const uint256 total, complete_override(context, change, action));
+    return preview_of(context, action, total);
 }
 
 Outcome<Submission> approve_schedule_change(const AdminContext& context,

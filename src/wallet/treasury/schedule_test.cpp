@@ -130,5 +130,12 @@ TEST_F(ScheduleTest, only_a_change_that_raises_allowances_counts_against_the_lim
     EXPECT_NE(change_schedule(as(aoi), Interval::monthly, uint256(9))->proposal_id, "");
 }
 
+TEST_F(ScheduleTest, a_default_that_is_turned_off_covers_no_override) {
+    ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(100)));
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::off, uint256(1'000)));
+    EXPECT_NE(
+        change_override(as(aoi), {.department = "Empty", .amount = uint256(999)})->proposal_id, "");
+}
+
 }  // namespace
 }  // namespace otento::treasury
