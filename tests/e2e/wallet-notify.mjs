@@ -148,6 +148,15 @@ function testChannels() {
             ['ann@notify.example', 'Ben', '5.00', 'teamwork', HOSTILE, post.id]);
     });
 
+    step('the event of a redemption reaches the administrators and the webhook', async () => {
+        await wallet.sql(`INSERT INTO events(id, type, person, actor, subject, amount, text, at_ms, handled)
+            VALUES ('tea', 'redemption.created', '', '${ben.id}', 'order-1', '200', 'Tea', ${Date.now()}, 0)`);
+        assert.equal((await notified(admin, 'redemption.created')).text, 'Ben redeemed “Tea” for 2.00 SUN.');
+        await drained();
+        assert.deepEqual(hooked('order-1').map(({ data }) => data), [{ redemption: 'order-1', reward: 'Tea',
+            user: { id: ben.id, name: 'Ben', email: 'ben@notify.example' }, amount: '2.00', symbol: 'SUN' }]);
+    });
+
     step('a user pages through notifications and marks only their own as read', async () => {
         const { items, unread } = await inbox(ben);
         const first = await ben.get('/api/notifications?limit=3');
