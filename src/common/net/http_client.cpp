@@ -1,4 +1,4 @@
-// The only file that includes libcurl.
+// The only file of this module that includes libcurl.
 #include <common/net/http_client.hpp>
 
 #include <common/base/ascii.hpp>

@@ -1,4 +1,4 @@
-// A blocking HTTP client. It is Otento's only interface to libcurl.
+// A blocking HTTP client, built on libcurl.
 #pragma once
 
 #include <common/base/result.hpp>

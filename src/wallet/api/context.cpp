@@ -15,7 +15,7 @@ Context::~Context() {
 }
 
 void Context::notified(std::span<const Address> accounts) {
-    static_cast<void>(accounts);
+    live.publish_notifications(accounts, payments::now_ms());
 }
 
 void Context::wait_for_work(uint32_t ms) {

@@ -21,6 +21,7 @@ constexpr uint64_t EVENT_INTERVAL_MS = 50;
 constexpr uint64_t EVENT_DELAY_MAX_MS = 5'000;
 /// The time between the events of two streams for a change that concerns all of them.
 constexpr uint64_t SPREAD_PER_STREAM_MS = 3;
+constexpr uint64_t NOTIFICATION_DELAY_MS = 1'000;
 
 net::HttpResponse event_stream(std::string body) {
     return {.content_type = "text/event-stream",
@@ -37,8 +38,9 @@ void LiveStreams::finish(const std::vector<Stream>& streams, uint64_t number) {
         const bool feed_event = stream.feed_changed && stream.subscription.feed;
         const bool plain_event = stream.changed || (stream.feed_changed && !feed_event);
         stream.subscription.respond(event_stream(
-            fmt::format("retry: 50\nid: {}\n{}\n{}", number, plain_event ? "data: changed\n" : "",
-                        feed_event ? "event: feed\ndata: changed\n\n" : "")));
+            fmt::format("retry: 50\nid: {}\n{}\n{}{}", number, plain_event ? "data: changed\n" : "",
+                        feed_event ? "event: feed\ndata: changed\n\n" : "",
+                        stream.notified ? "event: notification\ndata: changed\n\n" : "")));
     }
 }
 
@@ -77,6 +79,12 @@ void LiveStreams::subscribe(Subscription subscription, uint64_t now_ms) {
         if (stream.changed) {
             stream.due_ms = state.book_event(now_ms);
             stream.booked = true;
+        }
+        if (const auto due = state.notifications_due_ms.find(stream.subscription.account);
+            stream.subscription.notifications && due != state.notifications_due_ms.end() &&
+            now_ms < due->second) {
+            stream.notified = true;
+            stream.due_ms = std::min(stream.due_ms, due->second);
         }
         const bool has_room = state.streams.size() < state.streams_max;
         full = !stream.changed && !has_room;
@@ -134,6 +142,23 @@ void LiveStreams::publish(const payments::LedgerChanges& changes, uint64_t now_m
         }
     });
     finish(ready, changes.next_block);
+}
+
+void LiveStreams::publish_notifications(std::span<const Address> accounts, uint64_t now_ms) {
+    const uint64_t due_ms = now_ms + NOTIFICATION_DELAY_MS;
+    state_.with([&](State& state) {
+        std::erase_if(state.notifications_due_ms,
+                      [&](const auto& due) { return due.second <= now_ms; });
+        for (const Address& account : accounts) {
+            state.notifications_due_ms[account] = due_ms;
+            for (auto [next, end] = state.streams.equal_range(account); next != end; ++next) {
+                if (Stream& stream = next->second; stream.subscription.notifications) {
+                    stream.notified = true;
+                    stream.due_ms = std::min(stream.due_ms, due_ms);
+                }
+            }
+        }
+    });
 }
 
 void LiveStreams::respond_due(uint64_t now_ms) {

@@ -17,6 +17,7 @@ struct Subscription {
     uint64_t known = 0;
     bool feed = false;  ///< True if new public bonuses are reported as the event `feed`.
     net::HttpRespond respond{};
+    bool notifications = false;  ///< True if the page wants the event `notification`.
 };
 
 /// Holds each stream until it has an event or times out. Thread-safe.
@@ -29,6 +30,9 @@ class LiveStreams {
     /// Wakes the streams of the accounts that changed. A page reloads its data after each event, so
     /// events are delayed and merged when there are many, which leaves the processor to payments.
     void publish(const payments::LedgerChanges& changes, uint64_t now_ms);
+    /// Sends the event `notification` to these accounts' streams after a second. The delay lets
+    /// pages reconnect that have just had the event for the payment.
+    void publish_notifications(std::span<const Address> accounts, uint64_t now_ms);
     /// Ends the streams whose delayed event is due or that have been idle for too long.
     void respond_due(uint64_t now_ms);
     [[nodiscard]] size_t size() const;
@@ -39,12 +43,15 @@ class LiveStreams {
         uint64_t due_ms = 0;
         bool changed = false;
         bool feed_changed = false;
+        bool notified = false;
         bool booked = false;  ///< True if `due_ms` already accounts for a change of the account.
     };
     struct State {
         std::unordered_multimap<Address, Stream> streams{};
         /// The change numbers of the latest change of each account, of all users, and of the feed.
         std::unordered_map<Address, uint64_t> account_changes{};
+        /// For each account, the time at which its latest event `notification` is due.
+        std::unordered_map<Address, uint64_t> notifications_due_ms{};
         uint64_t everyone_change = 0;
         uint64_t feed_change = 0;
         uint64_t current = 0;

@@ -43,7 +43,8 @@ HandlerResult get_live(Request& request) {
     request.context.live.subscribe({.account = request.caller().address,
                                     .known = known,
                                     .feed = request.value("feed") == "1",
-                                    .respond = request.respond},
+                                    .respond = request.respond,
+                                    .notifications = request.value("notifications") == "1"},
                                    payments::now_ms());
     return std::optional<net::HttpResponse>{};
 }
@@ -172,6 +173,9 @@ void add_payment_routes(std::vector<Route>& out) {
                      "and balance changes made since then",
                      false},
                     {"feed", "1 to have new public bonuses reported as an event named 'feed'",
+                     false},
+                    {"notifications",
+                     "1 to have your new notifications reported as an event named 'notification'",
                      false}},
          .response_description = "A server-sent event stream for an EventSource, with an event "
                                  "after each change that concerns you.",

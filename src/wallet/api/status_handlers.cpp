@@ -61,6 +61,13 @@ HandlerResult get_metrics(Request& request) {
     add("overload_rejections_total", "Payment requests that this instance rejected as an overload.",
         context.intake.rejected());
     add("open_streams", "Open event streams at this instance.", context.live.size());
+    if (context.settings.notifier) {
+        TRY(const auto messages, context.settings.notifier->count_deliveries(request.database));
+        add("pending_messages", "Email, Slack and webhook messages that wait for delivery.",
+            messages.pending);
+        add("failed_messages", "Messages of the last 30 days that could not be delivered.",
+            messages.failed);
+    }
     net::HttpResponse out = json(std::move(text));
     out.content_type = "text/plain; version=0.0.4; charset=utf-8";
     return out;
