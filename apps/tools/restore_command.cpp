@@ -12,6 +12,7 @@
 #include <server/datadir/datadir.hpp>
 #include <server/runtime/thread_pool.hpp>
 #include <tools/archive/error_codes.hpp>
+#include <tools/archiver/snapshot.hpp>
 #include <tools/attest/error_codes.hpp>
 #include <tools/restore/error_codes.hpp>
 #include <tools/restore/restore.hpp>
@@ -98,6 +99,11 @@ int execute_archive(const config::CommandLine& line, archive::ObjectStore& store
     return code;
 }
 
+Err<ToolError> no_snapshot(const config::ToolOptions& tool) {
+    return tool_failure(restore::RESTORE_NO_SNAPSHOT,
+                        fmt::format("{} has no usable snapshot", tool.archive_location));
+}
+
 /// Loads a snapshot into an empty chain, unless the operator wants every block executed.
 ToolResult<void> use_snapshot(const config::CommandLine& line, archive::ObjectStore& store,
                               const archive::Catalog& catalog, const restore::RestoreTarget& target,
@@ -109,7 +115,7 @@ ToolResult<void> use_snapshot(const config::CommandLine& line, archive::ObjectSt
     }
     const uint64_t snapshot = opened.chain->view()->missing_history();
     if (snapshot == 0) {
-        return {};
+        return tool.require_snapshot ? no_snapshot(tool) : ToolResult<void>();
     }
     if (tool.execute_all) {
         return tool_failure(restore::RESTORE_DATADIR_CONFLICT,
@@ -135,6 +141,12 @@ ToolResult<int> check_and_restore(const config::CommandLine& line) {
     TRY(const auto store, open_archive(tool, stop_wanted));
     RestorePlan plan{.target = {.block = tool.to_block, .time_ns = tool.to_time_ns}};
     TRY(plan.check, begin_policy_check(tool, store.get(), "the archive " + tool.archive_location));
+    if (tool.require_snapshot) {  // This saves reading the catalog and creating a database.
+        TRY(const auto snapshots, archiver::list_snapshots(*store));
+        if (snapshots.empty()) {
+            return no_snapshot(tool);
+        }
+    }
     TRY(auto catalog, archive::read_catalog(*store));
     if (!catalog) {
         return tool_failure(
@@ -176,6 +188,9 @@ ToolResult<int> check_and_restore(const config::CommandLine& line) {
 int run_restore(const config::CommandLine& line) {
     if (line.tool.archive_location.empty() || line.options.datadir.empty()) {
         return misused("--from and --datadir are required", line.command);
+    }
+    if (line.tool.execute_all && line.tool.require_snapshot) {
+        return misused("--execute-all and --require-snapshot exclude each other", line.command);
     }
     listen_to_stop_signals();
     const auto code = check_and_restore(line);

@@ -143,6 +143,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add({"restore"}, {"execute-all"}, {toggle, tool.execute_all},
         "Execute every block instead of starting from a snapshot, so that the restored node has "
         "its whole history and does not need the archive afterwards");
+    add({"restore"}, {"require-snapshot"}, {toggle, tool.require_snapshot},
+        "Fail instead of executing every block if the archive has no usable snapshot");
     add({"restore"}, {"from"}, {path, tool.archive_location},
         "Location of the archive: a directory or s3://BUCKET/PREFIX");
     add({"restore"}, {"to-block"}, {number, tool.to_block},

@@ -95,6 +95,7 @@ struct ToolOptions {
     std::optional<uint64_t> to_time_ns;
     std::optional<uint64_t> if_ends_at;
     bool execute_all = false;
+    bool require_snapshot = false;
     std::optional<uint64_t> snapshot_bytes;
 
     // attach

@@ -22,4 +22,9 @@ inline constexpr ErrorCode RESTORE_RULES_OUTDATED{
     "changed.",
     "Restore into a new directory without running 'otento init' first."};
 
+inline constexpr ErrorCode RESTORE_NO_SNAPSHOT{
+    "RESTORE_NO_SNAPSHOT",
+    "--require-snapshot is set, but the archive has no intact snapshot up to the target.",
+    "Restore without that flag, which executes every block."};
+
 }  // namespace otento::restore
