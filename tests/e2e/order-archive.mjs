@@ -100,4 +100,16 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
         await payFor(() => sleep(500));
         console.log(`${sent} transactions were acknowledged, and none was lost`);
     });
+
+    step("a node that loses its disk starts from the archive's snapshot", async () => {
+        const { code, stderr } = await run(options.otento,
+            ['archive', '--once', '--from', nodes[0].rpc, '--to', archive, '--snapshot-bytes', '1']);
+        check(code === 0, stderr);
+        await nodes[2].kill();
+        rmSync(nodes[2].datadir, { recursive: true });
+        nodes[2].start(...how);
+        await payFor(() => until('the node is ready', () => nodes[2].ready()));
+        check(nodes[2].process.stderr.includes("started from the archive's snapshot"), 'it has used the snapshot');
+        await allMined();
+    });
 });

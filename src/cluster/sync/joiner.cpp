@@ -260,9 +260,11 @@ Result<ordering::SnapshotMeta, std::string> to_base(uint64_t index, const Anchor
         .index = index, .term = anchor.term, .configuration = *std::move(configuration)};
 }
 
+}  // namespace
+
 /// Asks all voters to retain their logs from an index on while the state is fetched, so that any of
 /// them can send the later entries if it becomes the leader.
-class LogHold {
+class Joiner::LogHold {
   public:
     LogHold(std::vector<std::unique_ptr<p2p::Conversation>> members, uint64_t index)
         : members_(std::move(members)), index_(index) {
@@ -289,8 +291,6 @@ class LogHold {
     const uint64_t index_;
     std::chrono::steady_clock::time_point next_{};
 };
-
-}  // namespace
 
 /// Returns true if the local chain matches the cluster's and is recent enough to catch up from the
 /// Raft log, so that no state download is needed. It then records the chain's log position in
@@ -326,6 +326,12 @@ Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const Joi
     // download that could not be accepted.
     TRY_VOID(await_cosignatures(joined.configuration, {0, options_.dialer.genesis_hash},
                                 EARLY_COSIGNATURE_TIMEOUT, [] {}));
+    if (try_archive(member, response, joined)) {
+        return {};
+    }
+    if (stopping_) {
+        return Err(std::string("stopped"));
+    }
     const raft::Member* found = joined.configuration.find(response.leader);
     const auto leader = found == nullptr ? std::nullopt : to_endpoint(*found);
     const uint64_t held_from = response.commit_index - std::min(response.commit_index, HELD_BEFORE);
@@ -348,6 +354,79 @@ Result<void, std::string> Joiner::get_state(p2p::Conversation& member, const Joi
     return fetched;
 }
 
+/// Returns true if the node has taken its state from the archive. It tries that only once, and not
+/// if it can resume a download.
+bool Joiner::try_archive(p2p::Conversation& member, const JoinResponse& response, Joined& joined) {
+    if (!options_.archive || archive_tried_ || has_download(options_.files.incoming)) {
+        return false;
+    }
+    archive_tried_ = true;
+    const SnapshotArchive& archive = *options_.archive;
+    const auto anchor = fetch_anchor(member, response.commit_index, 0);
+    const Result<void, std::string> started =
+        !anchor             ? Err(anchor.error())
+        : !anchor->position ? Err(std::string("a member runs an earlier release"))
+                            : start_from_archive(archive, response, joined);
+    if (!started) {
+        std::error_code ignored;
+        std::filesystem::remove_all(options_.files.incoming, ignored);
+        log(
+            fmt::format("joining: not starting from the archive {}: {}. Fetching the state from a "
+                        "member instead",
+                        archive.location, started.error()));
+    }
+    return started.has_value();
+}
+
+Result<void, std::string> Joiner::start_from_archive(const SnapshotArchive& archive,
+                                                     const JoinResponse& response, Joined& joined) {
+    report("joining: looking for a snapshot in the archive " + archive.location);
+    TRY_VOID(restore_snapshot(archive, options_.files.incoming, [this] { return !stopping_; }));
+    TRY(auto restored, open_fetched(options_.chain, joined.member_keys));
+    const uint64_t snapshot = restored->view()->missing_history();
+    const uint64_t archived = restored->head_number();
+    // The leader comes last, so that it is not slowed down.
+    for (const auto& source : options_.dialer.reach(joined.configuration, response.leader)) {
+        const auto anchor = fetch_anchor(*source, response.commit_index, 0);
+        const auto position = anchor ? anchor->position : std::nullopt;
+        if (!position || position->applied_index == 0 || position->number < archived) {
+            continue;
+        }
+        TRY_VOID(continue_from(*source, *position, std::move(restored), joined));
+        log(
+            fmt::format("joining: started from the archive's snapshot of block {}, its blocks up "
+                        "to {} and a member's blocks up to {}",
+                        snapshot, archived, position->number));
+        return {};
+    }
+    return Err(fmt::format("no reachable voter has the archive's block {}", archived));
+}
+
+/// Brings a restored chain to the `position` of `source`, and then treats it as a download.
+Result<void, std::string> Joiner::continue_from(p2p::Conversation& source,
+                                                const ChainPosition& position,
+                                                std::unique_ptr<chain::Chain> restored,
+                                                Joined& joined) {
+    LogHold hold(options_.dialer.reach(joined.configuration), position.applied_index);
+    // Members may have been added during the restore, and may have sealed blocks since.
+    TRY(const JoinResponse current, request_to_join(source));
+    auto keys = consensus::decode_member_keys(current.member_keys);
+    if (current.raft_id != joined.raft_id || !keys) {
+        return Err(std::string("a member does not confirm this node's raft ID"));
+    }
+    joined.member_keys.merge(*keys);
+    report("joining: executing the blocks that the archive lacks");
+    const auto keep_going = [&] {
+        hold.renew();
+        return !stopping_;
+    };
+    TRY_VOID(
+        catch_up(*restored, member_block_source(source),
+                 {.target = position, .members = joined.member_keys, .keep_going = keep_going}));
+    restored.reset();
+    return accept_state(source, hold, joined);
+}
+
 /// Returns the request for the state of `source`. A member of an earlier release cannot leave out
 /// the history, and would not respond to a request that asks for that.
 Result<OpenState, std::string> Joiner::state_request_for(p2p::Conversation& source) {
@@ -367,6 +446,12 @@ Result<void, std::string> Joiner::fetch_from(p2p::Conversation& source, Joined& 
                                   .alive = [&hold] { hold.renew(); },
                                   .stopping = &stopping_,
                                   .request = request}));
+    return accept_state(source, hold, joined);
+}
+
+/// Verifies the chain in the download directory against the members, and marks it for adoption.
+Result<void, std::string> Joiner::accept_state(p2p::Conversation& source, LogHold& hold,
+                                               Joined& joined) {
     const auto verified_state = check_state(source, joined.member_keys, [&hold] { hold.renew(); });
     if (!verified_state) {
         return verified_state.error().invalid ? discard_state(verified_state.error().text)

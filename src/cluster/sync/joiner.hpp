@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cluster/p2p/conversation.hpp>
+#include <cluster/sync/archive_start.hpp>
 #include <cluster/sync/block_fetch.hpp>
 #include <cluster/sync/dialer.hpp>
 #include <cluster/sync/handoff.hpp>
@@ -74,6 +75,8 @@ struct JoinOptions {
     uint64_t block_bytes = 0;
     /// If set, a history that is larger than this many bytes is fetched after the node has joined.
     std::optional<uint64_t> history_bytes{};
+    /// If set, the node tries once to take its state from this archive instead of a member.
+    std::optional<SnapshotArchive> archive{};
     OwnState have;
     /// If set, this policy's member threshold must cosign the head block of a fetched state.
     std::shared_ptr<const tlog::Policy> policy{};
@@ -103,6 +106,7 @@ class Joiner {
 
   private:
     enum class Step { again, done };
+    class LogHold;
 
     void run();
     [[nodiscard]] Step try_target(const JoinTarget& target);
@@ -113,6 +117,17 @@ class Joiner {
                                                       const JoinResponse& response, Joined& joined);
     [[nodiscard]] Result<void, std::string> fetch_from(p2p::Conversation& source, Joined& joined,
                                                        uint64_t held_from);
+    [[nodiscard]] bool try_archive(p2p::Conversation& member, const JoinResponse& response,
+                                   Joined& joined);
+    [[nodiscard]] Result<void, std::string> start_from_archive(const SnapshotArchive& archive,
+                                                               const JoinResponse& response,
+                                                               Joined& joined);
+    [[nodiscard]] Result<void, std::string> continue_from(p2p::Conversation& source,
+                                                          const ChainPosition& position,
+                                                          std::unique_ptr<chain::Chain> restored,
+                                                          Joined& joined);
+    [[nodiscard]] Result<void, std::string> accept_state(p2p::Conversation& source, LogHold& hold,
+                                                         Joined& joined);
     [[nodiscard]] Result<OpenState, std::string> state_request_for(p2p::Conversation& source);
     [[nodiscard]] Result<VerifiedState, BlockFetchError> check_state(
         p2p::Conversation& source, const consensus::MemberKeys& members,
@@ -151,6 +166,7 @@ class Joiner {
     /// True once the joiner has reported, through `options_.superseded`, that the cluster was
     /// restored or recovered without this node. Joiner thread only.
     bool superseded_ = false;
+    bool archive_tried_ = false;  ///< Joiner thread only.
     /// The earliest time for the next transaction handoff. Joiner thread only.
     std::chrono::steady_clock::time_point next_handoff_at_{};
     /// When each recent status message was logged, so that repeats can be suppressed. Remembering

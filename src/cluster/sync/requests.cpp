@@ -431,9 +431,14 @@ Bytes encode_anchor(const Anchor& anchor) {
         .uint(uint64_t{anchor.ok})
         .uint(anchor.term)
         .string(anchor.configuration)
-        .string(anchor.block_hash)
-        .end_list();
-    return out.take();
+        .string(anchor.block_hash);
+    if (const auto& position = anchor.position) {
+        out.uint(position->number)
+            .string(position->block_hash)
+            .uint(position->head_index)
+            .uint(position->applied_index);
+    }
+    return out.end_list().take();
 }
 
 Result<Anchor, rlp::Error> decode_anchor(BytesView in) {
@@ -447,6 +452,13 @@ Result<Anchor, rlp::Error> decode_anchor(BytesView in) {
     TRY(const BytesView configuration, items.read_string());
     out.configuration = to_bytes(configuration);
     TRY(out.block_hash, items.read_fixed<32>());
+    if (!items.at_end()) {
+        ChainPosition& position = out.position.emplace();
+        TRY(position.number, items.read_uint64());
+        TRY(position.block_hash, items.read_fixed<32>());
+        TRY(position.head_index, items.read_uint64());
+        TRY(position.applied_index, items.read_uint64());
+    }
     return out;
 }
 

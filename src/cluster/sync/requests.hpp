@@ -167,6 +167,16 @@ struct StateChunk {
 [[nodiscard]] Bytes encode_blocks(const std::vector<chain::StoredBlock>& blocks);
 [[nodiscard]] Result<std::vector<chain::StoredBlock>, rlp::Error> decode_blocks(BytesView in);
 
+/// The head block of a member's chain, and its position in the log.
+struct ChainPosition {
+    uint64_t number = 0;
+    Hash block_hash{};
+    /// The log entry that carried the head block; 0 if the block was restored or imported.
+    uint64_t head_index = 0;
+    uint64_t applied_index = 0;  ///< No entry after `head_index` and up to this one added a block.
+    friend bool operator==(const ChainPosition&, const ChainPosition&) = default;
+};
+
 /// A member's record of one log entry and one block, against which a joining node checks its state.
 struct Anchor {
     /// True if the responding member's Raft log contains the requested entry.
@@ -175,6 +185,8 @@ struct Anchor {
     /// The encoded Raft configuration that was in force at the requested log entry.
     Bytes configuration{};
     Hash block_hash{};  ///< The hash of the requested block; zero if the member does not have it.
+    /// The responder's own head. A member of an earlier release does not report it.
+    std::optional<ChainPosition> position{};
 };
 [[nodiscard]] Bytes encode_anchor(const Anchor& anchor);
 [[nodiscard]] Result<Anchor, rlp::Error> decode_anchor(BytesView in);

@@ -219,9 +219,9 @@ void add_network(std::vector<Flag>& out, NodeOptions& o) {
              .secret = true},
             {{"archive"},
              {path, o.archive},
-             "Location of the chain's archive, a directory or s3://BUCKET/PREFIX. The node does "
-             "not bootstrap a new chain if the archive holds one, and with --order it keeps blocks "
-             "in etcd until they are archived"},
+             "Location of the chain's archive, a directory or s3://BUCKET/PREFIX. A new node "
+             "takes its state and history from it, and does not bootstrap a new chain if it holds "
+             "one. With --order, the node keeps blocks in etcd until they are archived"},
             {{"archive.endpoint"},
              {text, o.archive_endpoint},
              "URL of the S3-compatible server that holds the archive, if it is not Amazon S3"},

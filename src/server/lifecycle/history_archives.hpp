@@ -2,10 +2,12 @@
 // needs no object store client.
 #pragma once
 
+#include <cluster/sync/archive_start.hpp>
 #include <cluster/sync/history_fetch.hpp>
 #include <ledger/config/datadir.hpp>
 #include <ledger/config/options.hpp>
 
+#include <optional>
 #include <vector>
 
 namespace otento::lifecycle {
@@ -14,5 +16,9 @@ namespace otento::lifecycle {
 /// restored from, and then the one that --archive names.
 [[nodiscard]] std::vector<sync::HistoryArchive> history_archives(const config::NodeOptions& options,
                                                                  const config::Datadir& datadir);
+
+/// Returns the archive that --archive names, as the source of a new node's state.
+[[nodiscard]] std::optional<sync::SnapshotArchive> snapshot_archive(
+    const config::NodeOptions& options, const config::Datadir& datadir);
 
 }  // namespace otento::lifecycle

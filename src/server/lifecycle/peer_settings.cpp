@@ -58,6 +58,7 @@ Result<sync::JoinOptions, std::string> PeerSettings::join_options() const {
     // A member that replaces its chain keeps its history by downloading that first.
     if (view->head_number() == 0) {
         out.history_bytes = options_.state_history_mb << 20;
+        out.archive = snapshot_archive(options_, datadir_);
     }
     out.have = {
         .applied_index = 0, .number = view->head_number(), .block_hash = view->head()->hash};

@@ -287,11 +287,18 @@ void FrameRouter::answer_member(const sync::Request& question, Answer answer) {
 }
 
 void FrameRouter::answer_anchor(const sync::GetAnchor& question, Answer answer) {
-    const auto found = parts_.chain.view()->hash_of(question.number);
+    // The index is read first, so that the view has every block up to it.
+    const uint64_t applied = parts_.ledger.status()->applied_index;
+    const auto view = parts_.chain.view();
+    const sync::ChainPosition position{.number = view->head_number(),
+                                       .block_hash = view->head()->hash,
+                                       .head_index = view->applied_index(),
+                                       .applied_index = std::max(applied, view->applied_index())};
+    const auto found = view->hash_of(question.number);
     const Hash hash = found ? found->value_or(Hash{}) : Hash{};
-    parts_.raft.describe(question.index, [hash, answer = std::move(answer)](
+    parts_.raft.describe(question.index, [hash, position, answer = std::move(answer)](
                                              const std::optional<ordering::SnapshotMeta>& meta) {
-        sync::Anchor anchor{.block_hash = hash};
+        sync::Anchor anchor{.block_hash = hash, .position = position};
         if (meta) {
             anchor.ok = true;
             anchor.term = meta->term;

@@ -1,12 +1,12 @@
-// Measures the time from an empty disk to a ready node, by restore and by join, on two chains with the same accounts. The
-// second has ten times the transactions. Run it with `scripts/bench empty-disk`. With `--dir DIR`, the chains are kept there
-// and reused by later runs.
+// Measures the time from an empty disk to a ready node, by restore and by join (from a member and from the archive), on two
+// chains with the same accounts. The second has ten times the transactions. Run it with `scripts/bench empty-disk`.
+// With `--dir DIR`, the chains are kept there and reused by later runs.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Cluster, ROOT, call, freePorts, parseOptions, until } from '../../e2e/lib.mjs';
+import { Cluster, ROOT, call, check, freePorts, parseOptions, until } from '../../e2e/lib.mjs';
 import { percentile, run } from './measure.mjs';
 
 const options = parseOptions({
@@ -49,13 +49,18 @@ async function restore(archive) {
     }
 }
 
-/** Returns the milliseconds from the start of a new node until it is ready. */
-async function joinNode(cluster) {
+/** Returns the milliseconds from the start of a new node until it is ready. With `archive`, it must use its snapshot. */
+async function joinNode(cluster, archive) {
     const name = `joiner${Date.now()}`;
     const [{ rpc }] = cluster.nodes;
     const added = await cluster.prepare(name);
     const raftId = await call(rpc, 'raft_addLearner', [added.enode], 20_000);
-    const ms = await timed(() => cluster.join(name, raftId));
+    const ms = await timed(() => {
+        cluster.launch(name, archive ? ['--archive', archive] : []);
+        return cluster.wait(name, raftId);
+    });
+    check(!archive || /started from the archive's snapshot/.test(readFileSync(join(added.datadir, 'otento.log'), 'utf8')),
+        `${name} has started from the snapshot`);
     await call(rpc, 'raft_removePeer', [raftId], 20_000);
     await cluster.drop(name);
     rmSync(added.datadir, { recursive: true, force: true });
@@ -65,7 +70,7 @@ async function joinNode(cluster) {
 const sizes = [options.transactions / 10, options.transactions];
 const chains = sizes.map((transactions) => ({
     transactions, cluster: new Cluster(options.otento, join(root, `chain-${transactions}`)),
-    archive: join(root, `archive-${transactions}`), restores: [], joins: [],
+    archive: join(root, `archive-${transactions}`), restores: [], joins: [], archiveJoins: [],
 }));
 try {
     for (const { transactions, cluster, archive } of chains) {
@@ -80,6 +85,7 @@ try {
         for (const chain of chains) {
             chain.restores.push(await restore(chain.archive));
             chain.joins.push(await joinNode(chain.cluster));
+            chain.archiveJoins.push(await joinNode(chain.cluster, chain.archive));
         }
     }
 } finally {
@@ -98,6 +104,7 @@ if (options.runs > 0) {
     console.log(`| Empty disk to ready, median | ${sizes.join(' transactions | ')} transactions | Ratio |
 |---|---|---|---|
 ${row('restore', (chain) => chain.restores)}
-${row('join', (chain) => chain.joins)}`);
+${row('join from a member', (chain) => chain.joins)}
+${row('join from the archive', (chain) => chain.archiveJoins)}`);
 }
 process.exit(0);
