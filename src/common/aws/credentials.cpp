@@ -1,5 +1,6 @@
 #include <common/aws/credentials.hpp>
 
+#include <common/aws/credential_process.hpp>
 #include <common/base/ascii.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/utc_time.hpp>
@@ -24,6 +25,8 @@ constexpr std::string_view PLAIN_HOSTS[] = {"localhost",     "127.0.0.1",      "
 constexpr size_t CREDENTIALS_BYTES_MAX = 64u << 10;
 constexpr size_t FILE_BYTES_MAX = 1u << 20;
 constexpr uint64_t RENEW_BEFORE_S = 300;
+/// A program may return the same credentials until they expire, so it is not run for each request.
+constexpr uint64_t PROGRAM_PAUSE_S = 30;
 
 std::string_view trimmed(std::string_view text) noexcept {
     const size_t begin = text.find_first_not_of(" \t\r");
@@ -51,6 +54,15 @@ std::string file_of(const Environment& environment, const char* variable,
 
 std::string profile_of(const Environment& environment) {
     return environment("AWS_PROFILE").value_or("default");
+}
+
+/// Returns the value of `key` in the selected profile of ~/.aws/config.
+std::optional<std::string> config_value(const Environment& environment, std::string_view key) {
+    const auto file = read_file(file_of(environment, "AWS_CONFIG_FILE", "/.aws/config"));
+    const std::string profile = profile_of(environment);
+    // In the config file, every section name except "default" has the prefix "profile ".
+    return file ? profile_value(*file, profile == "default" ? profile : "profile " + profile, key)
+                : std::nullopt;
 }
 
 /// Returns true if credentials can be fetched from `url` without exposing them on the network.
@@ -108,16 +120,14 @@ std::optional<std::string> find_region(const Environment& environment) {
             return region;
         }
     }
-    const auto file = read_file(file_of(environment, "AWS_CONFIG_FILE", "/.aws/config"));
-    const std::string profile = profile_of(environment);
-    // In the config file, every section name except "default" has the prefix "profile ".
-    return file ? profile_value(*file, profile == "default" ? profile : "profile " + profile,
-                                "region")
-                : std::nullopt;
+    return config_value(environment, "region");
 }
 
 Result<Credentials, std::string> CredentialSource::get() {
     const uint64_t now_s = clock_.unix_ns() / NS_PER_SECOND;
+    if (cached_ && now_s < std::min(next_program_s_, cached_->expires_s)) {
+        return *cached_;
+    }
     if (!cached_ ||
         (cached_->expires_s != UINT64_MAX && now_s + RENEW_BEFORE_S >= cached_->expires_s)) {
         auto found = find();
@@ -149,7 +159,8 @@ Result<Credentials, std::string> CredentialSource::find() {
     const std::string path =
         file_of(environment_, "AWS_SHARED_CREDENTIALS_FILE", "/.aws/credentials");
     const std::string profile = profile_of(environment_);
-    if (const auto file = read_file(path)) {
+    const auto file = read_file(path);
+    if (file) {
         const auto id = profile_value(*file, profile, "aws_access_key_id");
         const auto key = profile_value(*file, profile, "aws_secret_access_key");
         if (id && key) {
@@ -159,23 +170,59 @@ Result<Credentials, std::string> CredentialSource::find() {
                 .session_token = profile_value(*file, profile, "aws_session_token").value_or("")};
         }
     }
-    if (environment_("AWS_PROFILE")) {
-        return Err(
-            fmt::format("AWS_PROFILE is {}, but {} has no such profile with aws_access_key_id and "
-                        "aws_secret_access_key",
-                        profile, path));
+    auto command = file ? profile_value(*file, profile, "credential_process") : std::nullopt;
+    if (!command) {
+        command = config_value(environment_, "credential_process");
+    }
+    if (command) {
+        return run_program({"/bin/sh", "-c", *command},
+                           fmt::format("the credential_process of the profile \"{}\"", profile));
     }
 
-    if (const auto relative = environment_("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")) {
-        return fetch_from_container(std::string(CONTAINER_HOST) + *relative);
+    // A profile that the user has named never gives way to the container's role.
+    const bool named = environment_("AWS_PROFILE").has_value();
+    const auto relative = environment_("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI");
+    const auto full = environment_("AWS_CONTAINER_CREDENTIALS_FULL_URI");
+    if (!named && (relative || full)) {
+        return fetch_from_container(relative ? std::string(CONTAINER_HOST) + *relative : *full);
     }
-    if (const auto full = environment_("AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
-        return fetch_from_container(*full);
+
+    const std::string missing =
+        named ? fmt::format(
+                    "AWS_PROFILE is {}, but {} has no such profile with aws_access_key_id "
+                    "and aws_secret_access_key",
+                    profile, path)
+              : fmt::format(
+                    "no AWS credentials found: set AWS_ACCESS_KEY_ID and "
+                    "AWS_SECRET_ACCESS_KEY, add to {} a profile \"{}\", or run in a "
+                    "container with an IAM role",
+                    path, profile);
+    const auto cli = find_program(environment_, "aws");
+    if (!cli) {
+        return Err(missing + ". For SSO and other roles, install version 2 of the AWS CLI");
     }
-    return Err(
-        fmt::format("no AWS credentials found: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, "
-                    "add to {} a profile \"{}\", or run in a container with an IAM role",
-                    path, profile));
+    // The CLI reads AWS_PROFILE itself.
+    auto exported = run_program({*cli, "configure", "export-credentials", "--format", "process"},
+                                "'aws configure export-credentials' (AWS CLI version 2)");
+    if (!exported) {
+        return Err(fmt::format("{}. In addition, {}", missing, exported.error()));
+    }
+    return exported;
+}
+
+Result<Credentials, std::string> CredentialSource::run_program(std::vector<std::string> words,
+                                                               std::string_view name) {
+    auto out = run_credential_process(std::move(words));
+    const uint64_t now_s = clock_.unix_ns() / NS_PER_SECOND;
+    next_program_s_ = now_s + PROGRAM_PAUSE_S;
+    if (out && out->expires_s <= now_s) {
+        return Err(fmt::format("{} returned credentials that expired at {}; log in again", name,
+                               utc_time_text(out->expires_s)));
+    }
+    if (!out) {
+        return Err(fmt::format("{} failed: {}", name, out.error()));
+    }
+    return out;
 }
 
 Result<Credentials, std::string> CredentialSource::fetch_from_container(const std::string& url) {

@@ -2,7 +2,10 @@
 // https://docs.aws.amazon.com/sdkref/latest/guide/standardized-credentials.html
 //   1. AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN.
 //   2. The profile AWS_PROFILE (or "default") in AWS_SHARED_CREDENTIALS_FILE or ~/.aws/credentials.
-//   3. The container endpoint in AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or …_FULL_URI.
+//   3. That profile's credential_process, in the same file or in AWS_CONFIG_FILE or ~/.aws/config.
+//   4. The container endpoint in AWS_CONTAINER_CREDENTIALS_RELATIVE_URI or …_FULL_URI, unless
+//      AWS_PROFILE is set.
+//   5. The AWS CLI, if it is installed. It supports SSO, assumed roles and EC2 instance roles.
 #pragma once
 
 #include <common/aws/http.hpp>
@@ -12,6 +15,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace otento::aws {
 
@@ -53,12 +57,17 @@ class CredentialSource {
 
   private:
     [[nodiscard]] Result<Credentials, std::string> find();
+    /// @param name  Describes the program in an error.
+    [[nodiscard]] Result<Credentials, std::string> run_program(std::vector<std::string> words,
+                                                               std::string_view name);
     [[nodiscard]] Result<Credentials, std::string> fetch_from_container(const std::string& url);
 
     const Environment environment_;
     const Clock& clock_;
     Http& http_;
     std::optional<Credentials> cached_;
+    /// Until this Unix time, valid credentials are not renewed by running a program again.
+    uint64_t next_program_s_ = 0;
 };
 
 }  // namespace otento::aws
