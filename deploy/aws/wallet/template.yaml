@@ -46,9 +46,9 @@ Parameters:
     Description: Number of wallet instances to run
   LoginSecurity:
     Type: String
-    Default: relaxed  # CloudFormation also applies a default to existing stacks, which must keep their logins.
-    AllowedValues: [strict, relaxed]
-    Description: With strict, every user needs an authenticator app, logs in only on the login page and can change only WritableAttributes. With relaxed, none of this applies
+    Default: auto
+    AllowedValues: [auto, strict, relaxed]
+    Description: With strict, every user needs an authenticator app, logs in only on the login page and can change only WritableAttributes. With relaxed, none of this applies. With auto, a new stack is strict, and an existing stack keeps its rules
   WritableAttributes:
     Type: CommaDelimitedList
     Default: locale
@@ -113,8 +113,7 @@ Rules:
 
 Conditions:
   HasClientGroup: !Not [!Equals [!Ref LedgerClientGroup, ""]]
-  Strict: !Equals [!Ref LoginSecurity, strict]
-  Relaxed: !Not [!Condition Strict]
+  MayBeRelaxed: !Not [!Equals [!Ref LoginSecurity, strict]]
   IgnoresCase: !Equals [!Ref IgnoreEmailCase, "true"]
   TrustsDatabase: !Equals [!Ref DatabaseCaUrl, ""]
   OwnsTreasuryKey: !Equals [!Ref ExistingTreasuryKey, ""]
@@ -236,6 +235,79 @@ Resources:
       MasterUserPassword: !Sub "{{resolve:secretsmanager:${DatabasePassword}}}"
       DBSubnetGroupName: !Ref DatabaseSubnets
       VPCSecurityGroups: [!Ref DatabaseGroup]
+  # The first rotation is not immediate, because tasks of release ec390ea use the master password until the update has replaced them.
+  RotationSchedule:
+    Type: AWS::SecretsManager::RotationSchedule
+    DependsOn: RotationPermission
+    Properties:
+      SecretId: !Ref DatabasePassword
+      RotationLambdaARN: !GetAtt RotationFunction.Arn
+      RotationRules: { AutomaticallyAfterDays: 30 }
+      RotateImmediatelyOnUpdate: false
+  RotationPermission:
+    Type: AWS::Lambda::Permission
+    Properties: { FunctionName: !Ref RotationFunction, Action: "lambda:InvokeFunction", Principal: secretsmanager.amazonaws.com, SourceAccount: !Ref AWS::AccountId }
+  RotationRole:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{ Effect: Allow, Principal: { Service: lambda.amazonaws.com }, Action: sts:AssumeRole }]
+      ManagedPolicyArns: [!Sub "arn:${AWS::Partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"]
+      Policies:
+        - PolicyName: rotation
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement:
+              - Effect: Allow
+                Action: ["secretsmanager:GetSecretValue", "secretsmanager:PutSecretValue", "secretsmanager:UpdateSecretVersionStage"]
+                Resource: !Ref DatabasePassword
+              - Effect: Allow
+                Action: ["rds:DescribeDBInstances", "rds:ModifyDBInstance"]
+                Resource: !Sub "arn:${AWS::Partition}:rds:${AWS::Region}:${AWS::AccountId}:db:${Database}"
+  # The function sets the password through the RDS API, so it needs no access to the database. Every step can be repeated.
+  RotationFunction:
+    Type: AWS::Lambda::Function
+    Properties:
+      Runtime: python3.13
+      Handler: index.handler
+      Role: !GetAtt RotationRole.Arn
+      Timeout: 600
+      LoggingConfig: { LogGroup: !Ref Logs }
+      Environment: { Variables: { DATABASE: !Ref Database } }
+      Code:
+        ZipFile: |
+          import os, secrets, time
+          import botocore.session
+
+          def is_changing(rds):
+              instance = rds.describe_db_instances(DBInstanceIdentifier=os.environ["DATABASE"])["DBInstances"][0]
+              return ("MasterUserPassword" in instance.get("PendingModifiedValues", {})
+                  or instance["DBInstanceStatus"] == "resetting-master-credentials")
+
+          def handler(event, context):
+              client = botocore.session.get_session().create_client
+              store, secret, version = client("secretsmanager"), event["SecretId"], event["ClientRequestToken"]
+              pending = {"SecretId": secret, "VersionId": version, "VersionStage": "AWSPENDING"}
+              current = store.get_secret_value(SecretId=secret)["VersionId"]
+              if current == version:
+                  return
+              if event["Step"] == "createSecret":
+                  try:
+                      store.get_secret_value(**pending)
+                  except store.exceptions.ResourceNotFoundException:
+                      store.put_secret_value(SecretId=secret, ClientRequestToken=version, SecretString=secrets.token_hex(20),
+                          VersionStages=["AWSPENDING"])
+              elif event["Step"] == "setSecret":
+                  client("rds").modify_db_instance(DBInstanceIdentifier=os.environ["DATABASE"],
+                      MasterUserPassword=store.get_secret_value(**pending)["SecretString"])
+              elif event["Step"] == "testSecret":
+                  rds = client("rds")
+                  while is_changing(rds):
+                      time.sleep(2)
+              elif event["Step"] == "finishSecret":
+                  store.update_secret_version_stage(SecretId=secret, VersionStage="AWSCURRENT", MoveToVersionId=version,
+                      RemoveFromVersionId=current)
 
   # The users who may log in. A company directory can be added to this pool as an identity provider.
   People:
@@ -250,15 +322,17 @@ Resources:
       UsernameConfiguration: !If [IgnoresCase, { CaseSensitive: false }, !Ref AWS::NoValue]
       UserAttributeUpdateSettings: { AttributesRequireVerificationBeforeUpdate: [email] }
       # Cognito cannot require MFA for one group only, and its login page offers it only if it is required.
-      MfaConfiguration: !If [Strict, "ON", OPTIONAL]
+      MfaConfiguration: !GetAtt LoginMode.Mfa
       EnabledMfas: [SOFTWARE_TOKEN_MFA]
   LogIn:
     Type: AWS::Cognito::UserPoolDomain
     Properties:
       Domain: !Ref LogInPrefix
       UserPoolId: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool]
+  # An update of Client resets what ClientRules has set. So give ClientRules a changed property whenever Client changes.
   Client:
     Type: AWS::Cognito::UserPoolClient
+    DependsOn: LoginMode
     Properties:
       UserPoolId: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool]
       SupportedIdentityProviders: [COGNITO]
@@ -266,9 +340,117 @@ Resources:
       AllowedOAuthFlows: [code]
       AllowedOAuthScopes: [openid, email, profile]
       CallbackURLs: [!Sub "https://${Domain}/callback"]
-      ExplicitAuthFlows: !If [Strict, [ALLOW_REFRESH_TOKEN_AUTH], !Ref AWS::NoValue]
-      WriteAttributes: !If [Strict, !Ref WritableAttributes, !Ref AWS::NoValue]
       PreventUserExistenceErrors: ENABLED
+  # CloudFormation applies a parameter's default to existing stacks too. LoginMode therefore resolves "auto" by whether the stack
+  # already has its app client, and remembers the result as its physical ID.
+  LoginMode:
+    Type: AWS::CloudFormation::CustomResource
+    Properties:
+      ServiceToken: !GetAtt LoginFunction.Arn
+      ServiceTimeout: 300
+      Setting: !Ref LoginSecurity
+  # ClientRules applies the mode to the app client. A condition cannot depend on LoginMode, and any change to Client would disconnect
+  # the identity providers that an operator has enabled outside CloudFormation.
+  ClientRules:
+    Type: AWS::CloudFormation::CustomResource
+    DependsOn: ClientRulesPolicy
+    Properties:
+      ServiceToken: !GetAtt LoginFunction.Arn
+      ServiceTimeout: 300
+      Mode: !GetAtt LoginMode.Mode
+      Pool: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool]
+      Client: !Ref Client
+      Writable: !Ref WritableAttributes
+      Domain: !Ref Domain
+  LoginRole:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement: [{ Effect: Allow, Principal: { Service: lambda.amazonaws.com }, Action: sts:AssumeRole }]
+      ManagedPolicyArns: [!Sub "arn:${AWS::Partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole"]
+      Policies:
+        - PolicyName: stack
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement: [{ Effect: Allow, Action: "cloudformation:ListStackResources", Resource: !Ref AWS::StackId }]
+  # This policy is separate from its role, because the pool depends on LoginMode.
+  ClientRulesPolicy:
+    Type: AWS::IAM::Policy
+    Properties:
+      PolicyName: client
+      Roles: [!Ref LoginRole]
+      PolicyDocument:
+        Version: "2012-10-17"
+        Statement:
+          - Effect: Allow
+            Action: ["cognito-idp:DescribeUserPoolClient", "cognito-idp:UpdateUserPoolClient"]
+            Resource: !Sub ["arn:${AWS::Partition}:cognito-idp:${AWS::Region}:${AWS::AccountId}:userpool/${Pool}", { Pool: !If [OwnsUserPool, !Ref People, !Ref ExistingUserPool] }]
+  LoginFunction:
+    Type: AWS::Lambda::Function
+    Properties:
+      Runtime: python3.13
+      Handler: index.handler
+      Role: !GetAtt LoginRole.Arn
+      Timeout: 180
+      LoggingConfig: { LogGroup: !Ref Logs }
+      Code:
+        ZipFile: |
+          import json, time, urllib.request
+          import botocore.exceptions, botocore.session
+
+          WARNING = "Administrators need only a password, and users can change their own names. Set LoginSecurity to strict."
+          DEFAULT_FLOWS = ["ALLOW_REFRESH_TOKEN_AUTH", "ALLOW_USER_SRP_AUTH", "ALLOW_CUSTOM_AUTH"]
+          client = botocore.session.get_session().create_client
+
+          def has_app_client(stack):
+              pages = client("cloudformation").get_paginator("list_stack_resources").paginate(StackName=stack)
+              return any(resource["LogicalResourceId"] == "Client" for page in pages for resource in page["StackResourceSummaries"])
+
+          def resolve_mode(event):
+              mode = event["ResourceProperties"]["Setting"]
+              if mode == "auto" and event["RequestType"] == "Update":
+                  mode = event["PhysicalResourceId"]
+              elif mode == "auto":
+                  mode = "relaxed" if has_app_client(event["StackId"]) else "strict"
+              mfa, warning = ("OPTIONAL", WARNING) if mode == "relaxed" else ("ON", "None. The login rules are strict.")
+              return {"PhysicalResourceId": mode, "Data": {"Mode": mode, "Mfa": mfa, "Warning": warning}}
+
+          def apply_rules(event):
+              wanted = event["ResourceProperties"]
+              if wanted["Mode"] == "strict":
+                  rules = {"ExplicitAuthFlows": ["ALLOW_REFRESH_TOKEN_AUTH"], "WriteAttributes": wanted["Writable"]}
+              elif event.get("OldResourceProperties", {}).get("Mode") == "strict":
+                  rules = {"ExplicitAuthFlows": DEFAULT_FLOWS, "WriteAttributes": []}  # An empty list allows every attribute.
+              else:
+                  return {}
+              cognito = client("cognito-idp")
+              current = cognito.describe_user_pool_client(UserPoolId=wanted["Pool"], ClientId=wanted["Client"])["UserPoolClient"]
+              # Cognito resets every setting that an update omits.
+              settings = cognito.meta.service_model.operation_model("UpdateUserPoolClient").input_shape.members
+              cognito.update_user_pool_client(**{key: value for key, value in (current | rules).items() if key in settings and value != ""})
+              return {}
+
+          def when_permitted(work, event):
+              for _ in range(20):  # A new IAM policy takes a few seconds to apply.
+                  try:
+                      return work(event)
+                  except botocore.exceptions.ClientError as error:
+                      if not error.response["Error"]["Code"].startswith("AccessDenied"):
+                          raise
+                      time.sleep(5)
+              return work(event)
+
+          def handler(event, context):
+              response = {key: event[key] for key in ("StackId", "RequestId", "LogicalResourceId")}
+              response.update(Status="SUCCESS", PhysicalResourceId=event.get("PhysicalResourceId", "rules"))
+              try:
+                  if event["RequestType"] != "Delete":
+                      response.update(when_permitted(resolve_mode if "Setting" in event["ResourceProperties"] else apply_rules, event))
+              except Exception as error:
+                  response.update(Status="FAILED", Reason=str(error)[:1000])
+              urllib.request.urlopen(urllib.request.Request(
+                  event["ResponseURL"], json.dumps(response).encode(), {"Content-Type": ""}, method="PUT"), timeout=30)
   # The groups are retained with the pool, because deleting them would delete their lists of members.
   Office:
     Type: AWS::Cognito::UserPoolGroup
@@ -586,8 +768,8 @@ Outputs:
     Description: URL of the GraphQL API
     Value: !GetAtt Api.GraphQLUrl
   WarningLogin:
-    Condition: Relaxed
-    Value: Administrators need only a password, and users can change their own names. Set LoginSecurity to strict.
+    Condition: MayBeRelaxed
+    Value: !GetAtt LoginMode.Warning
   WarningDatabase:
     Condition: TrustsDatabase
     Value: The wallet does not verify the database's certificate. Set DatabaseCaUrl.

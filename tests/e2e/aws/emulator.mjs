@@ -81,7 +81,8 @@ export class Emulator {
     /** Deploys a CloudFormation template, and returns the physical resource IDs by their logical IDs. */
     async deploy(stack, template, parameters) {
         // The emulator needs a number here, where AWS also accepts a parameter's string value.
-        const text = readFileSync(template, 'utf8').replace(/DesiredCount: !Ref \w+/, `DesiredCount: ${parameters.Nodes ?? 3}`);
+        const text = readFileSync(template, 'utf8').replace(/DesiredCount: !Ref \w+/, `DesiredCount: ${parameters.Nodes ?? 3}`)
+            .replace(/^ {2}RotationSchedule:\n( {4}.*\n)+/m, '');  // It does not know this type of resource.
         const file = join(this.dir, 'template.yaml');
         writeFileSync(file, text);
         await this.#request('s3', '/templates', { method: 'PUT' });
