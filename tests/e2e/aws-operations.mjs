@@ -55,17 +55,23 @@ const SCENARIOS = {
         });
         step('a healthy stack rejects a restore and a recovery', () => operations.rejectNeedlessRequests());
         step('the same command again changes nothing', () => operations.repeatCreation());
-        step('the join token is rotated', () => operations.rotateToken());
+        step("the join token is rotated, and the new tasks start from the archive's snapshot", async () => {
+            await operations.snapshotted();
+            await operations.rotateToken();
+            // A task falls back to a member's state if, for example, the member that it asks is just leaving.
+            assert.ok(account.ecs.running().some((task) => /started from the archive's snapshot/.test(account.ecs.logOf(task))));
+        });
         step('a survivor outlives two hours without a majority, and the ledger continues', () => operations.loseMajority());
-        step('after the loss of all tasks, the waiting tasks restore in place and the wallet repeats a lost payment', async () => {
+        step('after the loss of all tasks, the waiting tasks restore in place for hours, and the wallet repeats a lost payment', async () => {
             const pay = await startWallet(account, children);
             await pay();
             await operations.payer.progress();  // The archive then has the wallet's payment too.
             let before;
-            const restored = await operations.loseAllTasks(async () => {
+            const restored = await operations.loseAllTasks({ slow: true, unarchived: async () => {
                 before = Number(await call(account.balancer.url, 'eth_blockNumber'));
                 await pay();
-            });
+            } });
+            assert.ok(operations.allLogged(/starting from the verified snapshot/));
             assert.ok(restored <= before, 'the archive lacked the second payment');
             await pay();
         });

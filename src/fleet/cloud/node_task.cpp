@@ -25,6 +25,7 @@ Result<TaskSettings, std::string> read_task_settings(const aws::Environment& env
     variables.read_if_set("OTENTO_CLUSTER", out.cluster);
     variables.read_if_set("OTENTO_SERVICE", out.service);
     variables.read_number("OTENTO_REPORT_SECONDS", out.report_s, 1U, 60U);
+    variables.read_number("OTENTO_SNAPSHOT_BYTES", out.snapshot_bytes, 0U, UINT32_MAX);
     variables.read_if_set("OTENTO_FOLDER", out.folder);
     variables.read_if_set("OTENTO_EVENT_SOURCE", out.event_source);
     variables.read_if_set("OTENTO_EVENT_TYPE", out.event_type);

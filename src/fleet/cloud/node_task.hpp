@@ -30,6 +30,8 @@ struct TaskSettings {
     /// adapts the number of voters to the service's size.
     std::string cluster{};
     std::string service{};
+    /// The archiver's --snapshot-bytes. 0 selects the archiver's default.
+    uint32_t snapshot_bytes = 0;
     uint32_t report_s = 60;  ///< Seconds between two reports of an unchanged state.
     std::string folder = "/var/lib/otento";
     uint32_t nodes = 3;  ///< Number of nodes that bootstrap the cluster together.

@@ -13,7 +13,7 @@ namespace otento::fleet_commands {
 
 Result<void, std::string> check_health(const std::string& datadir) {
     std::error_code error;
-    // A restore executes every block, which can take longer than any grace period.
+    // A restore of a large state, or without a snapshot, can take longer than any grace period.
     if (!std::filesystem::exists(cloud::restore_marker(datadir), error)) {
         TRY(const cluster_client::NodeStatus node, cluster_client::query_node(datadir));
         const std::string marker = cloud::complete_marker(datadir);

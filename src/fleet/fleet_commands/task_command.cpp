@@ -229,6 +229,9 @@ class NodeTask {
         if (!settings_.attest_domain.empty()) {
             line.emplace_back("--attest.deliver");
         }
+        if (settings_.snapshot_bytes != 0) {
+            line.insert(line.end(), {"--snapshot-bytes", std::to_string(settings_.snapshot_bytes)});
+        }
         const auto started = machine::start_attached(line);
         if (started) {
             archiver_ = *started;

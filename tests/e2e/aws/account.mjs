@@ -13,6 +13,7 @@ import { Service } from './service.mjs';
 
 export const TEMPLATE = join(ROOT, 'deploy/aws/template.yaml');
 const EVENT_SOURCE = 'test.ecs';  // The emulator, like AWS, rejects events that claim to come from aws.ecs.
+const SNAPSHOT_BYTES = 12_000;  // About fifteen of the payer's blocks.
 /** The properties that the model takes from the template. The emulator evaluates them as additional outputs. */
 const MODELLED = ['DesiredCount', 'MinimumHealthyPercent', 'MaximumPercent', 'HealthCheckGracePeriodSeconds',
     'AvailabilityZoneRebalancing', 'Rollback', 'HealthCheckPath'];
@@ -47,6 +48,8 @@ export class Account {
     outputs = null;
     /** The folders of programs that stand for images, by tag. Other tags use the programs under test. */
     images = {};
+    /** If set, each request from a task to S3 waits for the promise that this function returns for it. */
+    delayS3 = null;
     #shells = new Set();
     #changingShells = 0;
     #version = null;
@@ -67,12 +70,12 @@ export class Account {
         await account.ecs.listen();
         account.cloud = new Emulator({ port: api, dir, ecs: account.ecs.server.url });
         [account.s3, account.events, account.balancer] =
-            await Promise.all([startGate(account.cloud.url), startGate(account.cloud.url), startBalancer()]);
+            await Promise.all([startGate(account.cloud.url, (request) => account.delayS3?.(request)), startGate(account.cloud.url), startBalancer()]);
         // The AWS CLI sleeps for 30 seconds if it finds a stack in progress, so its requests wait for the result instead.
         account.cloudFormation = await startGate(account.cloud.url, () => until('the stack has settled', async () =>
             !/(CREATE|UPDATE|DELETE|CLEANUP)_IN_PROGRESS/.test(await account.#describeStack()) || sleep(200), 20).catch(() => {}));
         account.ecs.env = { ...account.cloud.env, ...ports, AWS_ENDPOINT_URL_S3: account.s3.url,
-            AWS_ENDPOINT_URL_EVENTBRIDGE: account.events.url, OTENTO_REPORT_SECONDS: 10 };
+            AWS_ENDPOINT_URL_EVENTBRIDGE: account.events.url, OTENTO_REPORT_SECONDS: 10, OTENTO_SNAPSHOT_BYTES: SNAPSHOT_BYTES };
         return account;
     }
 

@@ -37,10 +37,10 @@ function forward(request, response, url) {
     request.pipe(upstream);
 }
 
-/** Starts a proxy for `url`. While its `available` is false, it responds with status 503. Each request awaits `delay()`. */
+/** Starts a proxy for `url`. While its `available` is false, it responds with status 503. Each request awaits `delay(request)`. */
 export async function startGate(url, delay = () => {}) {
     const gate = await serve(async (request, response) => {
-        await delay();
+        await delay(request);
         forward(request, response, gate.available && url);
     });
     return Object.assign(gate, { available: true });

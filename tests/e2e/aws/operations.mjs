@@ -194,8 +194,38 @@ export class Operations {
         return recovered.code === 0 ? 'recovered' : 'restored';
     }
 
-    /** Loses all tasks. If `unarchived` is given, it runs last, and the archive does not get the blocks that it causes. */
-    async loseAllTasks(unarchived) {
+    /** Waits until the archive has a snapshot. */
+    async snapshotted() {
+        const prefix = `s3://${this.account.outputs.ArchiveBucket}/ledger/snapshots/`;
+        await until('the archive has a snapshot', async () =>
+            /\.json/.test((await this.account.tryShell(`aws s3 ls ${prefix}`)).stdout) || sleep(3000), WAIT_SECONDS);
+    }
+
+    /** Returns whether each running task has logged a line that matches `pattern`. */
+    allLogged(pattern) { return this.ecs.running().every((task) => pattern.test(this.ecs.logOf(task))); }
+
+    /** Runs the manual's restore while S3 withholds the snapshots for two hours longer than the health check's grace period. */
+    async #restoreSlowly() {
+        const tasks = this.ecs.running();
+        let release;
+        const released = new Promise((done) => { release = done; });
+        this.account.delayS3 = ({ url }) => url.includes('snapshots') && released;
+        const outlast = async () => {
+            await until('every task restores', () => this.allLogged(/restoring the archive up to block/), WAIT_SECONDS);
+            await this.ecs.skip(this.ecs.settings.graceSeconds + 2 * HOUR);
+            assert.ok(tasks.every((task) => !/the restored chain in/.test(this.ecs.logOf(task))), 'no restore has ended yet');
+            assert.deepEqual(this.ecs.running().map(({ id, health }) => [id, health]), tasks.map(({ id }) => [id, 'HEALTHY']));
+            await this.state('restoring');
+        };
+        await Promise.all([this.account.shell(operatePage('Restore after all nodes are lost')), outlast().finally(release)]);
+        this.account.delayS3 = null;
+    }
+
+    /**
+     * Loses all tasks. If `unarchived` is given, it runs last, and the archive does not get the blocks that it causes.
+     * With `slow`, the restore takes hours.
+     */
+    async loseAllTasks({ unarchived, slow = false } = {}) {
         await this.archived();
         const guaranteed = await this.archiveHead();
         this.account.s3.available = !unarchived;
@@ -206,7 +236,7 @@ export class Operations {
         assert.ok(archiveBlock >= guaranteed);
         this.payer.allowLossAfter(archiveBlock);
         const [ids, revision] = [this.#ids(), this.ecs.settings.revision];
-        await this.account.shell(operatePage('Restore after all nodes are lost'));
+        await (slow ? this.#restoreSlowly() : this.account.shell(operatePage('Restore after all nodes are lost')));
         await this.settle();
         assert.deepEqual([this.#ids(), this.ecs.settings.revision], [ids, revision], 'the waiting tasks restored in place');
         return archiveBlock;
