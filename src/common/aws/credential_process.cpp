@@ -118,11 +118,13 @@ Result<Credentials, std::string> read_process_credentials(std::string output) {
 }  // namespace
 
 Result<Credentials, std::string> run_credential_process(std::vector<std::string> words,
+                                                        const Clock& clock,
                                                         std::chrono::milliseconds timeout) {
     ChildOutput out;
     ChildOutput errors;
     TRY(const pid_t child, spawn_with_output(std::move(words), out, errors));
-    const auto deadline = std::chrono::steady_clock::now() + timeout;
+    const uint64_t deadline_ns =
+        clock.monotonic_ns() + static_cast<uint64_t>(std::chrono::nanoseconds(timeout).count());
     int status = 0;
     // The exit ends the loop, because a process that the program has started may keep the pipes.
     for (bool running = true; running;) {
@@ -130,7 +132,7 @@ Result<Credentials, std::string> run_credential_process(std::vector<std::string>
         out.read(running ? PROCESS_POLL_MS : 0);
         errors.read(0);
         const bool too_much = std::max(out.text.size(), errors.text.size()) > PROCESS_OUTPUT_MAX;
-        if (running && (too_much || std::chrono::steady_clock::now() >= deadline)) {
+        if (running && (too_much || clock.monotonic_ns() >= deadline_ns)) {
             ::kill(child, SIGKILL);
             while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
             }

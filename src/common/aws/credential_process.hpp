@@ -12,7 +12,8 @@ namespace otento::aws {
 /// Runs the program at the path `words[0]` without input, and returns the credentials that it
 /// prints. An error quotes the program's error output, but never its standard output.
 [[nodiscard]] Result<Credentials, std::string> run_credential_process(
-    std::vector<std::string> words, std::chrono::milliseconds timeout = std::chrono::seconds(60));
+    std::vector<std::string> words, const Clock& clock,
+    std::chrono::milliseconds timeout = std::chrono::seconds(60));
 
 /// Returns the path of the program `name` in the absolute directories of PATH, if it is there.
 [[nodiscard]] std::optional<std::string> find_program(const Environment& environment,

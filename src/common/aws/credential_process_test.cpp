@@ -122,8 +122,8 @@ TEST_F(CredentialProcessTest, a_failed_cli_adds_its_reason_to_the_error) {
 }
 
 TEST_F(CredentialProcessTest, a_process_that_hangs_is_killed) {
-    const auto out =
-        run_credential_process({"/bin/sh", "-c", "exec sleep 600"}, std::chrono::milliseconds(30));
+    const auto out = run_credential_process({"/bin/sh", "-c", "exec sleep 600"}, SystemClock(),
+                                            std::chrono::milliseconds(30));
     EXPECT_EQ(out.error(), "it did not finish within 30 ms");
 }
 

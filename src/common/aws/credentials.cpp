@@ -212,7 +212,7 @@ Result<Credentials, std::string> CredentialSource::find() {
 
 Result<Credentials, std::string> CredentialSource::run_program(std::vector<std::string> words,
                                                                std::string_view name) {
-    auto out = run_credential_process(std::move(words));
+    auto out = run_credential_process(std::move(words), clock_);
     const uint64_t now_s = clock_.unix_ns() / NS_PER_SECOND;
     next_program_s_ = now_s + PROGRAM_PAUSE_S;
     if (out && out->expires_s <= now_s) {
