@@ -138,6 +138,13 @@ const SCENARIOS = {
         step('all tasks are lost while their successors are joining', () => operations.stopAllTasks(true));
     },
 
+    recovery({ operations }) {
+        step('the first deployment', () => operations.create());
+        step('a recovery succeeds although its node takes long to start', async () => {
+            assert.equal(await operations.loseMajority({ slow: true }), 'recovered');
+        });
+    },
+
     goquorum({ account, operations }) {
         step('a new stack starts from the archive of a GoQuorum chain', async () => {
             const chain = join(TEST_DATA, 'quorum24-chain-a');

@@ -404,6 +404,9 @@ class NodeTask {
         report_.request = request.id;
         report_.problem = recovered ? "" : recovered.error();
         if (recovered) {
+            // Until the node responds again, the old count would look like another lost majority.
+            report_.voter = true;
+            report_.voters = 1;
             report_.phase = Phase::syncing;
             leader_seen_s_ = now_s();
         }

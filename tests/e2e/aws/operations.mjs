@@ -1,7 +1,7 @@
 // The events in the life of a stack. Each one runs the manual's commands under load, waits until the stack is healthy again,
 // and checks that no confirmed transaction is lost beyond what the manual allows.
 import assert from 'node:assert/strict';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { call, check, sleep, until } from '../lib.mjs';
 import { manual } from './account.mjs';
@@ -163,8 +163,25 @@ export class Operations {
         await this.#assertRejected('recover');
     }
 
-    /** Loses a majority for two hours. With `behind`, the archive gets blocks that the survivor lacks. */
-    async loseMajority({ behind = false } = {}) {
+    /** Suspends the node that `task` starts after its recovery, until the task has reported that it has no leader. */
+    async #delayRestart(task) {
+        const { pid } = task.process;
+        const nodeOf = () => readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ')
+            .find((child) => child && readFileSync(`/proc/${child}/cmdline`, 'utf8').includes('--leave-on-terminate'));
+        const [before, { request }] = [nodeOf(), this.#reportsOf(task).at(-1)];
+        const node = await until('the node starts again', () => [nodeOf()].find((one) => one !== before), WAIT_SECONDS);
+        process.kill(Number(node), 'SIGSTOP');
+        const isWaiting = (report) => report.request !== request && report.phase === 'no leader';
+        await until('the task reports twice that it has no leader', () => this.#reportsOf(task).filter(isWaiting).length >= 2, WAIT_SECONDS);
+        process.kill(Number(node), 'SIGCONT');
+    }
+
+    /**
+     * Loses a majority for two hours. With `behind`, the archive gets blocks that the survivor lacks. With `slow`, the archive
+     * has none of those, and the recovered node takes long to start.
+     */
+    async loseMajority({ behind = false, slow = false } = {}) {
+        if (slow) await this.payer.stop();
         const tasks = this.ecs.running();
         const survivors = tasks.splice(Math.floor(this.random() * 2), behind ? 1 : Math.floor((tasks.length - 1) / 2));
         await this.archived();
@@ -184,7 +201,9 @@ export class Operations {
         await this.#assertRejected('restore');
         const heads = await Promise.all(survivors.map(async (task) => Number(await call(`${this.account.urlOf(task)}/?fresh=false`, 'eth_blockNumber'))));
         this.payer.allowLossAfter(Math.max(await this.archiveHead(), ...heads));
-        const recovered = await this.account.tryShell(operatePage('Recover after a majority is lost'));
+        const [recovered] = await Promise.all([this.account.tryShell(operatePage('Recover after a majority is lost')),
+            slow && this.#delayRestart(survivors[0])]);
+        if (slow) this.payer.start();
         if (recovered.code !== 0) {
             const { state, commands } = await this.account.explain();
             assert.equal(state, 'survivors-behind', recovered.stderr);
