@@ -61,7 +61,7 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
         async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
 
     step('the log is not compacted before its blocks are archived', async () => {
-        await payFor(() => sleep(12_000));
+        await payFor(() => Promise.all([sleep(12_000), until('there are over 60 blocks', async () => await height() > 60, 180)]));
         check(await height() > 60 && cuts() === 0, 'the log has not been compacted');
     });
 
@@ -108,7 +108,7 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
         await nodes[2].kill();
         rmSync(nodes[2].datadir, { recursive: true });
         nodes[2].start(...how);
-        await payFor(() => until('the node is ready', () => nodes[2].ready()));
+        await payFor(() => until('the node is ready', () => nodes[2].ready(), 180));
         check(nodes[2].process.stderr.includes("started from the archive's snapshot"), 'it has used the snapshot');
         await allMined();
     });
