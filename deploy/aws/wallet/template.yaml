@@ -101,6 +101,30 @@ Parameters:
     Type: String
     Default: ""
     Description: ARN of a Secrets Manager secret that holds a wallet API token. It enables the alarm for stuck payments
+  SmtpUrl:
+    Type: String
+    Default: ""
+    Description: The mail server for notifications, such as smtp://email-smtp.eu-west-1.amazonaws.com:587. Without it, the wallet sends no email
+  SmtpFrom:
+    Type: String
+    Default: ""
+    Description: The sender address of notifications, which SmtpUrl requires
+  SmtpUser:
+    Type: String
+    Default: ""
+    Description: The user name at the mail server
+  SmtpPasswordSecret:
+    Type: String
+    Default: ""
+    Description: The ARN of a Secrets Manager secret whose value is the password of SmtpUser
+  SlackTokenSecret:
+    Type: String
+    Default: ""
+    Description: The ARN of a Secrets Manager secret whose value is the Slack app's bot token
+  SlackSigningSecret:
+    Type: String
+    Default: ""
+    Description: The ARN of a Secrets Manager secret whose value is the Slack app's signing secret
 
 Rules:
   SnapshotNeedsItsKeys:
@@ -113,6 +137,11 @@ Rules:
 
 Conditions:
   HasClientGroup: !Not [!Equals [!Ref LedgerClientGroup, ""]]
+  HasSmtpUrl: !Not [!Equals [!Ref SmtpUrl, ""]]
+  HasSmtpUser: !Not [!Equals [!Ref SmtpUser, ""]]
+  HasSmtpPasswordSecret: !Not [!Equals [!Ref SmtpPasswordSecret, ""]]
+  HasSlackTokenSecret: !Not [!Equals [!Ref SlackTokenSecret, ""]]
+  HasSlackSigningSecret: !Not [!Equals [!Ref SlackSigningSecret, ""]]
   MayBeRelaxed: !Not [!Equals [!Ref LoginSecurity, strict]]
   IgnoresCase: !Equals [!Ref IgnoreEmailCase, "true"]
   TrustsDatabase: !Equals [!Ref DatabaseCaUrl, ""]
@@ -549,6 +578,9 @@ Resources:
               - Mode: !If [TrustsDatabase, require, "verify-full&sslrootcert=/certificates/rds.pem"]
             - --nodes
             - !Ref Ledger
+            - !If [HasSmtpUrl, !Sub "--smtp-url=${SmtpUrl}", !Ref AWS::NoValue]
+            - !If [HasSmtpUrl, !Sub "--smtp-from=${SmtpFrom}", !Ref AWS::NoValue]
+            - !If [HasSmtpUser, !Sub "--smtp-user=${SmtpUser}", !Ref AWS::NoValue]
             - --listen
             - 0.0.0.0:8600
             - --url
@@ -563,7 +595,11 @@ Resources:
             - coin-office
             - --auditors
             - coin-audit
-          Secrets: [{ Name: PGPASSWORD, ValueFrom: !Ref WalletPassword }]
+          Secrets:
+            - { Name: PGPASSWORD, ValueFrom: !Ref WalletPassword }
+            - !If [HasSmtpPasswordSecret, { Name: OTENTO_SMTP_PASSWORD, ValueFrom: !Ref SmtpPasswordSecret }, !Ref AWS::NoValue]
+            - !If [HasSlackTokenSecret, { Name: OTENTO_SLACK_TOKEN, ValueFrom: !Ref SlackTokenSecret }, !Ref AWS::NoValue]
+            - !If [HasSlackSigningSecret, { Name: OTENTO_CHAT_SECRET, ValueFrom: !Ref SlackSigningSecret }, !Ref AWS::NoValue]
           LogConfiguration:
             LogDriver: awslogs
             Options: { awslogs-group: !Ref Logs, awslogs-region: !Ref AWS::Region, awslogs-stream-prefix: wallet }
@@ -625,7 +661,15 @@ Resources:
         - PolicyName: password
           PolicyDocument:
             Version: "2012-10-17"
-            Statement: [{ Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: [!Ref DatabasePassword, !Ref WalletPassword] }]
+            Statement:
+              - Effect: Allow
+                Action: "secretsmanager:GetSecretValue"
+                Resource:
+                  - !Ref DatabasePassword
+                  - !Ref WalletPassword
+                  - !If [HasSmtpPasswordSecret, !Ref SmtpPasswordSecret, !Ref AWS::NoValue]
+                  - !If [HasSlackTokenSecret, !Ref SlackTokenSecret, !Ref AWS::NoValue]
+                  - !If [HasSlackSigningSecret, !Ref SlackSigningSecret, !Ref AWS::NoValue]
   WalletRole:
     Type: AWS::IAM::Role
     Properties:

@@ -15,7 +15,7 @@ CREATE TABLE post_payments(
     post TEXT NOT NULL,
     emoji TEXT NOT NULL  -- The reaction whose coins the bonus carries, or ''.
 );
-CREATE INDEX post_payments_request ON post_payments(request, payment);
+CREATE INDEX post_payments_request ON post_payments(request);
 
 CREATE TABLE post_reactions(
     post TEXT NOT NULL,
