@@ -30,7 +30,8 @@ function compress(bytes) {
 
 /// Returns the licence texts of the bundled packages, which must be distributed with them.
 function licences(inputs) {
-    const folders = new Set(inputs.map((path) => PACKAGE_FOLDER.exec(path)?.[0]).filter(Boolean));
+    const files = inputs.filter((path) => !path.startsWith('style:'));
+    const folders = new Set(files.map((path) => PACKAGE_FOLDER.exec(path)?.[0]).filter(Boolean));
     return [...folders]
         .sort()
         .map((folder) => {
@@ -67,12 +68,19 @@ async function compile(source, splitting) {
     return built;
 }
 
+/// Returns the page's style sheet followed by the styles of all its components, including those loaded on demand.
+const styleOf = (built) =>
+    [/^style-\w+\.css$/, /^app-\w+\.css$/]
+        .map((name) => built.outputFiles.find(({ path }) => name.test(basename(path)))?.text ?? '')
+        .join('');
+
 /// Builds the page in the folder `page` as one HTML document. Its content security policy allows only its own script
 /// and style, so the page can neither load nor send anything.
 export async function standalone(page) {
     const source = join(HERE, page, 'src');
     const built = await compile(source, false);
-    const [script, style] = ['.js', '.css'].map((end) => built.outputFiles.find(({ path }) => path.endsWith(end)).text);
+    const script = built.outputFiles.find(({ path }) => path.endsWith('.js')).text;
+    const style = styleOf(built);
     if (/<\/(script|style)|<!--[^]*<script/i.test(script + style)) {
         throw new Error(`the code of ${page} contains markup that would end its element: escape that string`);
     }
@@ -95,10 +103,11 @@ export async function bundle(page) {
     const source = join(HERE, page, 'src');
     const built = await compile(source, true);
     /** @type {{path: string, bytes: Buffer, type?: string}[]} */
-    const files = built.outputFiles.map((file) => ({
-        path: `/${basename(file.path)}`,
-        bytes: Buffer.from(file.contents),
-    }));
+    const files = built.outputFiles
+        .filter((file) => !file.path.endsWith('.css'))
+        .map((file) => ({ path: `/${basename(file.path)}`, bytes: Buffer.from(file.contents) }));
+    const style = Buffer.from(styleOf(built));
+    files.push({ path: `/style-${hashOf(style).slice(0, 8)}.css`, bytes: style });
     const icon = readFileSync(join(HERE, 'shared/icon.svg'));
     files.push({ path: `/icon-${hashOf(icon).slice(0, 8)}.svg`, bytes: icon });
     files.push({ path: '/licences.txt', bytes: Buffer.from(licences(Object.keys(built.metafile.inputs))) });

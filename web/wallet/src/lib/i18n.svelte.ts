@@ -1,0 +1,62 @@
+// Translates texts with i18next. A template that calls a translator is updated when the language changes.
+import i18next from 'i18next';
+import { en } from '../text/en';
+import { ja } from '../text/ja';
+import type { Language } from './types';
+
+/** The keys of a namespace. The plural forms `key_one` and `key_other` are both used as `key`. */
+export type Key<Texts> = { [K in keyof Texts]: K extends `${infer Stem}_${'one' | 'other'}` ? Stem : K }[keyof Texts] &
+    string;
+/** The Japanese texts for English ones. Japanese has only the plural form `_other`. */
+export type Japanese<Texts> = Record<Exclude<keyof Texts, `${string}_one`>, string>;
+
+const STORAGE_KEY = 'language';
+const asLanguage = (tag: string | null | undefined) =>
+    (['en', 'ja'] as const).find((known) => tag?.split('-')[0] === known);
+
+/** Returns the language that the user has chosen in this browser, if any. */
+export const chosenLanguage = () => asLanguage(localStorage.getItem(STORAGE_KEY));
+/** Returns the browser's language if the wallet offers it. */
+export const browserLanguage = () => asLanguage(navigator.language);
+
+let current = $state<Language>(chosenLanguage() ?? browserLanguage() ?? 'en');
+
+export const language = () => current;
+
+/** Shows the pages in a language. With `remember`, this browser keeps the choice. */
+export function showLanguage(next: Language, remember = false) {
+    current = next;
+    if (remember) {
+        localStorage.setItem(STORAGE_KEY, next);
+    }
+}
+
+void i18next.init({
+    resources: {},
+    fallbackLng: 'en',
+    initAsync: false,
+    keySeparator: false,
+    nsSeparator: false,
+    // Svelte escapes all text.
+    interpolation: { escapeValue: false },
+});
+
+/** Registers the texts of a namespace, and returns the function that translates its keys. */
+export function translator<Texts extends Record<string, string>>(
+    namespace: string,
+    english: Texts,
+    japanese: Japanese<Texts>,
+) {
+    i18next.addResourceBundle('en', namespace, english);
+    i18next.addResourceBundle('ja', namespace, japanese);
+    return (key: Key<Texts>, values: Record<string, string | number> = {}): string =>
+        i18next.t(key as string, {
+            ns: namespace,
+            lng: current,
+            replace: values,
+            ...(typeof values.count === 'number' ? { count: values.count } : {}),
+        });
+}
+
+export const t = translator('wallet', en, ja);
+export type TextKey = Key<typeof en>;

@@ -1,0 +1,17 @@
+// The state that all pages share. session.ts keeps it up to date.
+import type { Company, Me, Start } from './types';
+
+export const wallet = $state({
+    start: null as Start | null,
+    company: null as Company | null,
+    me: null as Me | null,
+    /** True only if the server has said so. After any other error, the user may still be logged in. */
+    loggedOut: false,
+    offline: false,
+    /** Counts the changes to the user's own account. */
+    changes: 0,
+    /** Counts the changes to the public feed. */
+    feedChanges: 0,
+    /** The number of unread notifications. */
+    unread: 0,
+});
