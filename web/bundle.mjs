@@ -13,6 +13,8 @@ const TYPES = {
     js: 'text/javascript; charset=utf-8',
     css: 'text/css; charset=utf-8',
     svg: 'image/svg+xml',
+    png: 'image/png',
+    webmanifest: 'application/manifest+json',
     txt: 'text/plain; charset=utf-8',
 };
 
@@ -98,6 +100,40 @@ export async function standalone(page) {
     return template.replace(new RegExp(Object.keys(parts).join('|'), 'g'), (name) => parts[name]);
 }
 
+/// Returns the paths of the scripts that the browser needs to start the page. The first one imports the others.
+function startScripts(built) {
+    const { outputs } = built.metafile;
+    const scripts = new Set(Object.keys(outputs).filter((path) => /\/app-\w+\.js$/.test(path)));
+    for (const script of scripts) {
+        outputs[script].imports
+            .filter(({ kind }) => kind === 'import-statement')
+            .forEach(({ path }) => scripts.add(path));
+    }
+    return [...scripts].map((path) => `/${basename(path)}`);
+}
+
+/// Returns the manifest, its icons and the service worker from the page's folder `install`, which make the page
+/// installable as an app. The service worker stores `startFiles`.
+function installFiles(folder, startFiles) {
+    const manifest = JSON.parse(readFileSync(join(folder, 'manifest.json'), 'utf8'));
+    const icons = new Map();
+    for (const icon of manifest.icons) {
+        const bytes = readFileSync(join(folder, icon.src));
+        icon.src = `/${basename(icon.src, '.png')}-${hashOf(bytes).slice(0, 8)}.png`;
+        icons.set(icon.src, { path: icon.src, bytes });
+    }
+    const { code } = esbuild.transformSync(readFileSync(join(folder, 'service-worker.js'), 'utf8'), {
+        define: { START_FILES: JSON.stringify(startFiles) },
+        minify: true,
+    });
+    // These two names have no dash, because browsers must ask the server for their current version.
+    return [
+        { path: '/manifest.webmanifest', bytes: Buffer.from(JSON.stringify(manifest)) },
+        { path: '/worker.js', bytes: Buffer.from(code) },
+        ...icons.values(),
+    ];
+}
+
 /// Builds the page in the folder `page` and returns its files as [{path, type, bytes, gzip}], with the HTML first.
 export async function bundle(page) {
     const source = join(HERE, page, 'src');
@@ -118,7 +154,12 @@ export async function bundle(page) {
     }
 
     const named = (start) => `.${files.find((file) => file.path.startsWith(start)).path}`;
+    if (existsSync(join(source, 'install'))) {
+        const startFiles = [...startScripts(built), named('/style-').slice(1), named('/icon-').slice(1)];
+        files.push(...installFiles(join(source, 'install'), startFiles));
+    }
     const html = readFileSync(join(source, 'index.html'), 'utf8')
+        .replace('HOME_SCREEN_IMAGE', () => named('/sun192-'))
         .replace('ICON', named('/icon-'))
         .replace('STYLE', named('/style-'))
         .replace('SCRIPT', named('/app-'));

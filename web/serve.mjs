@@ -9,7 +9,7 @@ const HEADERS = {
     'content-encoding': 'gzip',
     'content-security-policy':
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self' ws: wss:; " +
-        "base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+        "manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
     'x-content-type-options': 'nosniff',
 };
 

@@ -1,5 +1,6 @@
 // Tracks the progress and the error of a form or a button.
 import { errorMessage, submitPayment } from './api';
+import { toast } from './feedback.svelte';
 import { t } from './i18n.svelte';
 import { refresh } from './session';
 import type { Payment } from './types';
@@ -9,6 +10,8 @@ export class Action {
     /** The reason why a payment is delayed, while it is. */
     pending = $state('');
     error = $state('');
+    /** True after the user has left the form. An error is then shown as a toast. */
+    abandoned = false;
 
     /** Runs `work` unless the action is busy. Returns its result, or undefined after an error. */
     async run<T>(work: () => Promise<T>): Promise<T | undefined> {
@@ -20,6 +23,9 @@ export class Action {
             return await work();
         } catch (error) {
             this.error = errorMessage(error);
+            if (this.abandoned) {
+                toast(this.error, 'bad');
+            }
             return undefined;
         } finally {
             [this.busy, this.pending] = [false, ''];

@@ -66,6 +66,15 @@ async function request<T>(path: string, init?: RequestInit): Promise<T> {
 
 export const get = <T>(path: string, query?: Query) => request<T>(withQuery(path, query));
 
+/** Returns null if the object that the query names does not exist. */
+export const getIfFound = <T>(path: string, query: Query) =>
+    get<T>(path, query).catch((error: unknown) => {
+        if (error instanceof ApiError && error.status === 404) {
+            return null;
+        }
+        throw error;
+    });
+
 /** Sends a POST request. Repeating it with the same `idempotencyKey` has no further effect. */
 export const post = <T>(path: string, body: object = {}, idempotencyKey = '') =>
     request<T>(path, {

@@ -29,6 +29,8 @@ function contrast(one: Rgb, other: Rgb) {
     return (Math.max(...both) + 0.05) / (Math.min(...both) + 0.05);
 }
 
+export const surfaceColor = (theme: keyof typeof THEMES) => THEMES[theme].surface;
+
 /** Returns a tinted background, and the color nearest to `hex` that is readable on it and on the theme's surfaces. */
 export function accentColors(hex: string, theme: keyof typeof THEMES) {
     const { surface, sunken, ink, tint } = THEMES[theme];

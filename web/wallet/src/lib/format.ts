@@ -4,6 +4,8 @@ import { wallet } from './state.svelte';
 import type { User } from './types';
 
 const DECIMALS_MAX = 20;
+/** A coin with at most this many decimals keeps trailing zeros, as in 12.50. */
+const CENTS_MAX = 3;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 export const DAY_MS = 24 * HOUR_MS;
@@ -23,8 +25,12 @@ function formatter<Format, Options>(Type: new (tag: string, options: Options) =>
 }
 
 /** Formats a number, or a decimal string without losing digits. */
-export const formatNumber = (value: string | number) =>
-    formatter(Intl.NumberFormat, { maximumFractionDigits: DECIMALS_MAX }).format(value as number);
+export function formatNumber(value: string | number) {
+    const fraction = typeof value === 'string' ? (value.split('.')[1] ?? '') : '';
+    const minimumFractionDigits = fraction.length <= CENTS_MAX && Number(fraction) > 0 ? fraction.length : 0;
+    const options = { minimumFractionDigits, maximumFractionDigits: DECIMALS_MAX };
+    return formatter(Intl.NumberFormat, options).format(value as number);
+}
 
 export const coinSymbol = () => wallet.start?.coin.symbol ?? '';
 export const coinName = () => wallet.company?.coinName || wallet.start?.coin.name || t('app.name');

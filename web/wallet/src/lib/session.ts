@@ -18,11 +18,27 @@ async function loadSettings() {
     }
 }
 
+/** Shows the account's language unless this browser has its own choice, which an account without one then gets. */
+function adoptLanguage(me: Me) {
+    const chosen = chosenLanguage();
+    if (!chosen && me.language) {
+        showLanguage(me.language);
+    } else if (chosen && !me.language) {
+        // The choice only affects email and Slack, and the next login tries again.
+        post('/api/profile', { language: chosen }).catch(() => {});
+    }
+}
+
 /** Reloads the user's account, and records whether the server is reachable. */
 export async function refresh() {
     try {
         await loadSettings();
-        wallet.me = await get<Me>('/api/me');
+        const me = await get<Me>('/api/me');
+        const isLogin = me.person.id !== wallet.me?.person.id;
+        wallet.me = me;
+        if (isLogin) {
+            adoptLanguage(me);
+        }
         [wallet.loggedOut, wallet.offline] = [false, false];
     } catch (error) {
         wallet.offline = !(error instanceof ApiError && error.code === 'AUTHENTICATION_REQUIRED');
@@ -36,13 +52,16 @@ export function watch() {
     if (!wallet.me) {
         return;
     }
-    const source = new EventSource(`/api/live?since=${wallet.me.changes}&feed=1`);
+    const source = new EventSource(`/api/live?since=${wallet.me.changes}&feed=1&notifications=1`);
     source.onmessage = () => {
         wallet.changes++;
         void refresh();
     };
     source.addEventListener('feed', () => {
         wallet.feedChanges++;
+    });
+    source.addEventListener('notification', () => {
+        wallet.notificationChanges++;
     });
     source.onerror = () => {
         // After an error status, the browser does not reconnect by itself.
@@ -58,6 +77,7 @@ export async function reconnect() {
     await refresh();
     if (!wallet.offline && wallet.me?.ledger !== false) {
         wallet.changes++;
+        wallet.notificationChanges++;
         watch();
     }
 }

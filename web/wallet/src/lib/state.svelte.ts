@@ -12,6 +12,8 @@ export const wallet = $state({
     changes: 0,
     /** Counts the changes to the public feed. */
     feedChanges: 0,
+    /** Counts the events about new notifications. */
+    notificationChanges: 0,
     /** The number of unread notifications. */
     unread: 0,
 });

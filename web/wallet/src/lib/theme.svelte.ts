@@ -1,6 +1,6 @@
 // Applies the user's choice of light or dark, and the company's color.
 import { MediaQuery } from 'svelte/reactivity';
-import { accentColors, DEFAULT_ACCENT } from './color';
+import { accentColors, DEFAULT_ACCENT, surfaceColor } from './color';
 import { wallet } from './state.svelte';
 
 export const THEME_CHOICES = ['system', 'light', 'dark'] as const;
@@ -31,6 +31,9 @@ export const theme = {
 export function applyTheme() {
     const root = document.documentElement;
     root.dataset.theme = choice;
+    document
+        .querySelector('meta[name=theme-color]')
+        ?.setAttribute('content', surfaceColor(theme.dark ? 'dark' : 'light'));
     for (const name of ['light', 'dark'] as const) {
         const { accent, soft } = accentColors(wallet.company?.color || DEFAULT_ACCENT, name);
         root.style.setProperty(`--accent-${name}`, accent);

@@ -27,6 +27,8 @@ export interface Me {
     paused: boolean;
     /** False if no node responds, so the balance may be out of date. */
     ledger: boolean;
+    /** The language that the user has chosen, or empty. */
+    language: Language | '';
     csrf: string;
     changes: number;
 }
@@ -76,6 +78,9 @@ export interface Entry {
     category: string;
     message: string;
     reversed: boolean;
+    /** The ID of a bonus's post, or empty. */
+    post: string;
+    hidden: boolean;
     atMs: number;
 }
 
@@ -99,6 +104,8 @@ export interface Post {
     transactions: string[];
     hidden: boolean;
     reversed: boolean;
+    /** True if the caller has reported the post. */
+    reported: boolean;
     reactions: Reaction[];
 }
 
@@ -146,6 +153,8 @@ export interface Notification {
     id: string;
     type: string;
     text: string;
+    /** The message of the thanks or payment, or empty. */
+    message: string;
     link: string;
     actor: User | null;
     atMs: number;

@@ -8,6 +8,7 @@
     import ReceiptText from '@lucide/svelte/icons/receipt-text';
     import Send from '@lucide/svelte/icons/send';
     import Shield from '@lucide/svelte/icons/shield';
+    import Users from '@lucide/svelte/icons/users';
     import type { Snippet } from 'svelte';
     import { MediaQuery } from 'svelte/reactivity';
     import { coinName } from '../lib/format';
@@ -58,6 +59,7 @@
     <a class="brand" href="#/home"><Logo size={30} /><span class="truncate">{coinName()}</span></a>
     {#if isPhone.current}
         {#if user.role !== 'user'}{@render link('admin', Shield, adminLabel, true)}{/if}
+        {@render link('people', Users, t('nav.people'), true)}
         {@render link('notifications', Bell, t('nav.notifications'), true)}
         <a class="link" href="#/profile" aria-label={t('nav.profile')} aria-current={current('profile')}>
             <Avatar {user} size={30} />
@@ -70,6 +72,7 @@
             {@render link('rewards', Gift, t('nav.rewards'))}
             {@render link('pay', Send, t('nav.pay'))}
             {@render link('history', ReceiptText, t('nav.history'))}
+            {@render link('people', Users, t('nav.people'))}
             {#if user.role !== 'user'}<hr />
                 {@render link('admin', Shield, adminLabel)}{/if}
             <a class="link self" href="#/profile" aria-current={current('profile')}>

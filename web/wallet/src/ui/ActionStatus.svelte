@@ -5,6 +5,14 @@
 
     let { action }: { action: Action } = $props();
     const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'nearest' });
+
+    $effect(() => {
+        const shown = action;
+        shown.abandoned = false;
+        return () => {
+            shown.abandoned = true;
+        };
+    });
 </script>
 
 {#if action.error}

@@ -5,7 +5,8 @@
     interface Props {
         label: string;
         value: Value;
-        options: { value: Value; label: string; lang?: string }[];
+        /** `name` replaces the label for screen readers. */
+        options: { value: Value; label: string; name?: string; lang?: string }[];
         hideLabel?: boolean;
         /** Shown after the last chip. */
         children?: Snippet;
@@ -19,7 +20,7 @@
     <div class="row tight wrap">
         {#each options as option (option.value)}
             <label lang={option.lang}>
-                <input type="radio" {name} value={option.value} bind:group={value} />
+                <input type="radio" {name} value={option.value} aria-label={option.name} bind:group={value} />
                 {option.label}
             </label>
         {/each}
