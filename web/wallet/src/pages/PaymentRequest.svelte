@@ -41,10 +41,11 @@
     }
 
     async function cancel() {
+        const verb = isOwn ? 'cancel' : 'decline';
         const question = {
-            title: t('request.cancelTitle'),
+            title: t(`request.${verb}Title`),
             body: t('request.cancelText'),
-            action: t('request.cancel'),
+            action: t(`request.${verb}`),
         };
         if (await confirm({ ...question, danger: true })) {
             await action.run(() => post('/api/requests/cancel', { id }));
