@@ -1,28 +1,19 @@
-// Reads typed amounts and calculates with them. All arithmetic is in the coin's smallest unit, so no digit is lost.
+// Reads and shows the amounts of plans. They are in the coin's smallest unit, so no digit is lost.
+import { fromUnits, toUnits } from '../lib/amounts';
 import { coins } from '../lib/format';
 import { wallet } from '../lib/state.svelte';
 import { t } from './text';
 
 const decimals = () => wallet.start?.coin.places ?? 0;
 
-/** Converts a decimal string of the API to the coin's smallest unit. */
-export function toUnits(amount: string) {
-    const [whole = '', fraction = ''] = amount.split('.');
-    return BigInt(`0${whole}${fraction.padEnd(decimals(), '0')}`);
-}
-
 /** Converts the coin's smallest unit to a decimal string without trailing zeros. */
-export function toAmount(units: bigint) {
-    const digits = String(units).padStart(decimals() + 1, '0');
-    const point = digits.length - decimals();
-    return `${digits.slice(0, point)}.${digits.slice(point)}`.replace(/\.?0*$/, '');
-}
+export const toAmount = (units: bigint) => fromUnits(units).replace(/\.0*$|(\.\d*?)0+$/, '$1');
 
 /** Returns an amount as a form shows it for editing. */
 export const editable = (amount: string) => (amount ? toAmount(toUnits(amount)) : '');
 
 /** Formats a number of the coin's smallest unit, with the coin's symbol. */
-export const formatUnits = (units: bigint) => coins(toAmount(units));
+export const formatUnits = (units: bigint) => coins(fromUnits(units));
 
 /**
  * Reads a typed amount, so that a confirmation shows the same number that the request then sends. It accepts full-width

@@ -1,8 +1,8 @@
 // A plan says exactly what an action will do. parts/PlanDialog.svelte shows it, and sends its request once confirmed.
+import { toUnits } from '../lib/amounts';
 import { get } from '../lib/api';
 import { coins } from '../lib/format';
 import type { User } from '../lib/types';
-import { toUnits } from './amounts';
 import { t } from './text';
 import type { Usage } from './types';
 

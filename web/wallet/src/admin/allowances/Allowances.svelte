@@ -1,5 +1,6 @@
 <!-- @component The allowance schedule, its overrides, and the actions that apply at once. -->
 <script lang="ts">
+    import { toUnits } from '../../lib/amounts';
     import { formatTime } from '../../lib/format';
     import { Resource } from '../../lib/loading.svelte';
     import { wallet } from '../../lib/state.svelte';
@@ -11,7 +12,7 @@
     import Notice from '../../ui/Notice.svelte';
     import PageHeader from '../../ui/PageHeader.svelte';
     import UserPicker from '../../ui/UserPicker.svelte';
-    import { editable, toUnits } from '../amounts';
+    import { editable } from '../amounts';
     import { pollWhile, reloading } from '../changes.svelte';
     import { sentence } from '../describe';
     import AmountField from '../parts/AmountField.svelte';

@@ -1,5 +1,6 @@
 <!-- @component The open proposals, and the approval limit with the caller's use of it. -->
 <script lang="ts">
+    import { toUnits } from '../../lib/amounts';
     import { coins } from '../../lib/format';
     import { language } from '../../lib/i18n.svelte';
     import { Resource } from '../../lib/loading.svelte';
@@ -8,7 +9,7 @@
     import Loaded from '../../ui/Loaded.svelte';
     import Notice from '../../ui/Notice.svelte';
     import PageHeader from '../../ui/PageHeader.svelte';
-    import { editable, formatUnits, readAmount, toAmount, toUnits } from '../amounts';
+    import { editable, formatUnits, readAmount, toAmount } from '../amounts';
     import { reloading } from '../changes.svelte';
     import AmountField from '../parts/AmountField.svelte';
     import PlanDialog from '../parts/PlanDialog.svelte';

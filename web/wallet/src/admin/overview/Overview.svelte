@@ -18,7 +18,7 @@
 
     let { waiting }: { waiting: Resource<Waiting | undefined> } = $props();
 
-    const PERIODS = [3, 6, 12];
+    const PERIODS = [3, 6, 12, 24];
     /** A chart shows the largest values or departments, and its table shows all. */
     const BARS_MAX = 8;
     const POLL_MS = 3000;

@@ -1,9 +1,10 @@
 <!-- @component Asks for a reason, shows what reversing some transactions will do, and reverses them. -->
 <script lang="ts">
+    import { toUnits } from '../../lib/amounts';
     import { get } from '../../lib/api';
     import { coins } from '../../lib/format';
     import Field from '../../ui/Field.svelte';
-    import { formatUnits, toUnits } from '../amounts';
+    import { formatUnits } from '../amounts';
     import { sentence } from '../describe';
     import { approvalFor, type Fact, type Plan } from '../plan.svelte';
     import { t } from '../text';

@@ -224,8 +224,9 @@ export const en = {
     'schedule.pending_other': 'The wallet is setting the allowances of {{count, number}} users.',
     'schedule.failure': 'Some allowances could not be set. The wallet will try again.',
     'schedule.onSummary':
-        'Every user gets an allowance for the current period now, and a new one at each renewal. Unused allowances expire.',
-    'schedule.changeSummary': 'The change applies from the next renewal. Current allowances stay as they are.',
+        'Every user gets an allowance for the current period now, and a new one at each renewal. It replaces what they have left to give.',
+    'schedule.changeSummary':
+        'The next renewal follows this schedule. Until then, users keep their current allowances.',
     'schedule.offSummary':
         'Allowances no longer renew or expire, and joiners get none. Users keep what they have left.',
     'schedule.turnOn': 'Turn on schedule',
@@ -423,7 +424,7 @@ export const en = {
     'refund.open': 'Refund',
     'refund.title': 'Refund the redemption',
     'refund.hint': 'The user sees the reason.',
-    'refund.summary': 'The redemption is canceled, and the user gets the coins back.',
+    'refund.summary': 'The redemption is canceled. The user gets the coins back, and the reward returns to the stock.',
     'refund.fulfilled': 'This reward is already marked as fulfilled.',
     'refund.button': 'Refund {{amount}}',
     'refund.done': 'Redemption refunded',
@@ -585,7 +586,7 @@ export const en = {
     'slack.commandsOnly':
         'Slash commands work. For notifications and a channel, the wallet’s operator must add the app’s bot token.',
     'slack.channel': 'Channel for thanks',
-    'slack.hint': 'Leave it empty to post nothing.',
+    'slack.hint': 'Enter the channel’s name or ID, or nothing to stop posting.',
     'slack.manifest': 'Download the app manifest',
     'webhook.title': 'Webhooks',
     'webhook.description': 'The wallet sends signed events to your own systems.',
@@ -604,6 +605,6 @@ export const en = {
     'webhook.removeSummary': 'The wallet stops sending events to this URL, including those that are waiting.',
     'webhook.removed': 'Webhook removed',
     'event.bonus': 'Thanks',
-    'event.payment': 'Payments',
+    'event.payment': 'Payments, including payroll',
     'event.redemption': 'Redemptions',
 };

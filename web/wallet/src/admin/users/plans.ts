@@ -1,10 +1,11 @@
 // The plans for changes to one user.
+import { toUnits } from '../../lib/amounts';
 import { get } from '../../lib/api';
 import { coins } from '../../lib/format';
 import { refresh } from '../../lib/session';
 import { wallet } from '../../lib/state.svelte';
 import type { User } from '../../lib/types';
-import { formatUnits, readAmount, toAmount, toUnits } from '../amounts';
+import { formatUnits, readAmount, toAmount } from '../amounts';
 import { approvalFor, getUsage, type Approval, type Plan } from '../plan.svelte';
 import { sharedText, t } from '../text';
 import type { Account } from '../types';
