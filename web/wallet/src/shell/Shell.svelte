@@ -1,6 +1,6 @@
 <!-- @component The frame of every page: a sidebar on wide screens, and a top and a bottom bar on phones. -->
 <script lang="ts">
-    import type { LucideIcon } from '@lucide/svelte';
+    import type { IconComponent } from '../ui/icon';
     import Bell from '@lucide/svelte/icons/bell';
     import Gift from '@lucide/svelte/icons/gift';
     import Heart from '@lucide/svelte/icons/heart';
@@ -41,7 +41,7 @@
     });
 </script>
 
-{#snippet link(page: string, Icon: LucideIcon, label: string, iconOnly = false)}
+{#snippet link(page: string, Icon: IconComponent, label: string, iconOnly = false)}
     <a class="link" href="#/{page}" aria-current={current(page)}>
         <Icon size={isPhone.current ? 22 : 18} />
         <span class={{ 'visually-hidden': iconOnly }}>{label}</span>

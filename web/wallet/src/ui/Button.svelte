@@ -1,6 +1,6 @@
 <!-- @component A button, or a link that looks like one. With `label`, it shows only its icon. -->
 <script lang="ts">
-    import type { LucideIcon } from '@lucide/svelte';
+    import type { IconComponent } from './icon';
     import LoaderCircle from '@lucide/svelte/icons/loader-circle';
     import type { Snippet } from 'svelte';
     import type { HTMLAnchorAttributes, HTMLButtonAttributes } from 'svelte/elements';
@@ -11,7 +11,7 @@
         wide?: boolean;
         /** Shows a spinner and ignores clicks. Unlike a disabled button, a busy one keeps the focus. */
         busy?: boolean;
-        icon?: LucideIcon;
+        icon?: IconComponent;
         label?: string;
         href?: string;
         download?: boolean;

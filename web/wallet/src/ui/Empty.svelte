@@ -1,13 +1,13 @@
 <!-- @component Says that there is nothing to show, and offers what to do next. -->
 <script lang="ts">
-    import type { LucideIcon } from '@lucide/svelte';
+    import type { IconComponent } from './icon';
     import Inbox from '@lucide/svelte/icons/inbox';
     import type { Snippet } from 'svelte';
 
     interface Props {
         title: string;
         text?: string;
-        icon?: LucideIcon;
+        icon?: IconComponent;
         children?: Snippet;
     }
     let { title, text, icon: Icon = Inbox, children }: Props = $props();
