@@ -27,8 +27,9 @@ await new Promise((done) => { server.listen(port, '127.0.0.1', done); });
 
 const browser = await launch();
 
-async function logIn(login) {
-    const window = await open(browser, `${wallet.url}/`);
+async function logIn(login, route = '') {
+    const window = await open(browser, `${wallet.url}/${route}`);
+    window.context.setDefaultTimeout(60_000);
     await window.page.getByRole('link', { name: 'Log in' }).click();
     await window.page.getByRole('textbox', { name: /login/i }).fill(login);
     await window.page.getByPlaceholder(/password/i).fill('any');
@@ -60,6 +61,14 @@ await suite('logging in to the wallet with OpenID Connect', async () => {
         await taro.getByText('Taro').first().waitFor();
         check(await taro.getByRole('link', { name: 'Administration' }).count() === 0,
             'a user without the group has no admin link');
+    });
+
+    step('a link to a payment request survives the login', async () => {
+        const { csrf } = await (await office.request.get(`${wallet.url}/api/me`)).json();
+        const created = await office.request.post(`${wallet.url}/api/requests`,
+            { data: { amount: '3', note: 'coffee beans' }, headers: { 'otento-csrf': csrf } });
+        const taro = await logIn('taro', `#/pay/${(await created.json()).id}`);
+        await taro.getByText('coffee beans').waitFor();
     });
 
     step('forged and denied login callbacks are rejected', async () => {

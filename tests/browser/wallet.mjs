@@ -1,35 +1,29 @@
-// Tests the wallet's pages in Chromium with two users: one on a desktop in English, and one on a phone in Japanese.
-// With --out FOLDER it also saves the manual's screenshots, and with --shots FOLDER a picture of each view.
+// Tests the wallet's employee pages in Chromium with two users: one on a desktop in English, and one on a phone in Japanese.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { check, parseOptions, until } from '../e2e/lib.mjs';
-import { step, suite, teardown } from '../e2e/suite.mjs';
+import { parseOptions, ROOT, until } from '../e2e/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
-import { inspect as inspectPage, launch, open } from './browser.mjs';
+import { launch } from './browser.mjs';
+import { importSource, pagesOf, WalletWindow } from './wallet-window.mjs';
 
-const options = parseOptions({ out: '', shots: '' });
+const options = parseOptions({ 'served-by': '' });
 const wallet = await Wallet.start(options);
 const browser = await launch();
 
-async function inspect(window, view) {
-    await inspectPage(window, view);
-    if (options.shots) await window.page.screenshot({ path: join(options.shots, `${view}.png`), fullPage: true });
+/** Fills the form of the pay page, and returns its submit button. */
+async function fillPayment(window, to, amount, message) {
+    await window.go('pay');
+    await window.pick(window.page.getByRole('main'), to.slice(0, 3), to);
+    await window.find('textbox', 'form.amount').fill(amount);
+    await window.find('textbox', 'pay.message').fill(message);
+    return window.find('button', 'pay.submit');
 }
 
-/** Answers the confirmation dialog, after checking that it asks `question`. */
-async function answer(page, question, button = 'Confirm') {
-    await page.getByRole('dialog').getByText(question).waitFor();
-    await page.getByRole('dialog').getByRole('button', { name: button }).click();
-}
-
-const chooseFile = (form, label, bytes) =>
-    form.getByLabel(label, { exact: true }).setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(bytes, 'latin1') });
-
-async function fill(page, form, to, amount, message) {
-    await form.getByRole('searchbox').fill(to.slice(0, 3));
-    await form.getByRole('button', { name: to }).click();
-    await form.getByRole('textbox').first().fill(amount);
-    await form.getByRole('textbox').last().fill(message);
+async function openTab(window, page, tab) {
+    await window.go(page);
+    await window.find('tab', tab).click();
 }
 
 await suite("the wallet's pages in a browser", async () => {
@@ -37,226 +31,266 @@ await suite("the wallet's pages in a browser", async () => {
         await browser.close();
         await wallet.end(failed);
     });
-    const desk = await open(browser, `${wallet.url}/`, { size: 'desktop' });
-    const phone = await open(browser, `${wallet.url}/`, { size: 'phone' });
-    // Most steps wait for the ledger, which can be slow on a busy machine.
-    for (const { context } of [desk, phone]) context.setDefaultTimeout(60_000);
-    // The browser logs the error responses that this test provokes as errors.
-    const real = (window) => window.problems.filter((text) => !/status of (40[03]|50[23])/.test(text));
-
-    const [aoi, daichi, emi] = await Promise.all(['Aoi', 'Daichi', 'Emi'].map((name) => wallet.person(name)));
-    const section = (name) => desk.page.getByRole('region', { name }).or(desk.page.getByRole('form', { name }));
+    const pages = await pagesOf(wallet.url, options['served-by']);
+    teardown(() => pages.close());
+    const desk = await WalletWindow.open(browser, pages.url, { size: 'desktop' });
+    const phone = await WalletWindow.open(browser, pages.url, { size: 'phone', scheme: 'dark' });
+    onFailure(async () => {
+        for (const { page } of [desk, phone]) console.error((await page.locator('body').ariaSnapshot()).slice(0, 4000));
+    });
+    const [aoi, chidori, daichi, emi] = await Promise.all(['Aoi', 'Chidori', 'Daichi', 'Emi'].map((name) => wallet.person(name)));
 
     step('users choose a language and log in', async () => {
         await phone.page.getByRole('button', { name: '日本語' }).click();
-        await phone.page.getByRole('heading', { name: 'ログイン' }).waitFor();
-        await inspect(phone, 'log-in');
-        await desk.page.getByRole('button', { name: 'Chidori' }).click();
-        await phone.page.getByRole('button', { name: 'Daichi' }).click();
-        await phone.page.getByRole('heading', { name: /残高 1,000/ }).waitFor();
+        phone.language = 'ja';
+        await phone.page.getByRole('heading', { name: 'ようこそ' }).waitFor();
+        await desk.logIn('Chidori');
+        await phone.logIn('Daichi');
+        await phone.seeCoins('balance', '1,000');
+        await until('the account has the chosen language', async () => (await daichi.get('/api/profile')).language === 'ja');
     });
 
     step('an ambiguous amount is rejected, and a double click pays once', async () => {
-        const pay = desk.page.locator('form', { has: desk.page.getByRole('heading', { name: 'Pay', exact: true }) });
-        await fill(desk.page, pay, 'Daichi', '1.000', 'lunch');
-        await pay.getByRole('button', { name: 'Pay' }).click();
-        await pay.getByText('is an ambiguous amount').waitFor();
-        await pay.getByRole('textbox').first().fill('12.50');
-        await pay.getByRole('button', { name: 'Pay' }).dblclick();
-        await pay.getByText('Done').waitFor();
-        await desk.page.getByRole('heading', { name: /Balance 987\.50/ }).waitFor();
+        const pay = await fillPayment(desk, 'Daichi', '1.000', 'lunch');
+        await pay.click();
+        await desk.page.getByRole('alert').getByText('is an ambiguous amount').waitFor();
+        await desk.find('textbox', 'form.amount').fill('12.50');
+        await pay.dblclick();
+        await desk.see('You sent 12.50 SUN to Daichi');
+        await desk.go('home');
+        await desk.seeCoins('balance', '987.50');
         // The balance updates without a reload.
-        await phone.page.getByRole('heading', { name: /残高 1,012\.50/ }).waitFor();
+        await phone.seeCoins('balance', '1,012.50');
     });
 
-    step("a bonus appears in a colleague's feed as plain text", async () => {
-        const bonus = phone.page.locator('form', { has: phone.page.getByRole('heading', { name: 'ボーナスを贈る' }) });
-        await fill(phone.page, bonus, 'Chidori', '30', 'お天道様が見ています <b>');
-        await bonus.getByRole('combobox').selectOption('help');
-        await bonus.getByRole('button', { name: 'ボーナスを贈る' }).click();
-        await bonus.getByText('完了しました').waitFor();
-        await desk.page.getByText('お天道様が見ています <b>').waitFor();
-        for (const window of [desk, phone]) await inspect(window, 'home');
-        if (options.out) {
-            await desk.page.emulateMedia({ colorScheme: 'light' });
-            await desk.page.screenshot({ path: join(options.out, 'wallet-desktop.png') });
-            await phone.page.evaluate(() => globalThis.scrollTo(0, 0));
-            await phone.page.screenshot({ path: join(options.out, 'wallet-phone.png') });
-        }
+    step("a bonus for two appears in a colleague's feed as plain text", async () => {
+        await phone.find('button', 'thanks.open').click();
+        for (const name of ['Chidori', 'Hikari']) await phone.pick(phone.dialog, name.slice(0, 3), name);
+        await phone.find('textbox', 'form.message').fill('お天道様が見ています <b>');
+        await phone.dialog.locator('input[value=help]').check();
+        await phone.find('textbox', 'thanks.otherAmount').fill('６０');
+        await phone.see('贈れるコインは100 SUNまでです');
+        await phone.find('button', 'thanks.send').click();
+        await phone.dialog.getByRole('alert').waitFor();
+        await phone.find('textbox', 'thanks.otherAmount').fill('３０');
+        await phone.see('合計 60 SUN');
+        await phone.find('button', 'thanks.send').click();
+        await phone.see('に感謝を贈りました');
+        await phone.seeCoins('allowance', 40);
+        await desk.post('お天道様が見ています <b>').getByRole('link', { name: 'Hikari' }).waitFor();
+        await desk.seeCoins('balance', '1,017.50');
+        assert.equal((await emi.get('/api/posts')).items[0].value, 'help');
+    });
+
+    step('the keyboard alone tells namesakes apart, and an input method keeps its keys', async () => {
+        await aoi.post('/api/admin/import', { table: 'name,email\n若葉 光太,kota1@example.com\n若葉 光太,kota2@example.com' });
+        const { page } = desk;
+        await desk.find('button', 'thanks.open').press('Enter');
+        await page.locator('input[role=combobox]:focus').waitFor();
+        const input = await desk.context.newCDPSession(page);
+        await input.send('Input.imeSetComposition', { text: '若葉', selectionStart: 2, selectionEnd: 2 });
+        await page.getByRole('option', { name: 'kota2@' }).waitFor();
+        for (const key of ['Enter', 'Escape']) await page.getByRole('combobox').dispatchEvent('keydown', { key, isComposing: true });
+        await input.send('Input.insertText', { text: '若葉' });
+        assert.equal(await page.getByRole('combobox').inputValue(), '若葉');
+        await desk.audit('search results');
+        const [second] = /kota\d@/.exec(await page.getByRole('option').nth(1).innerText());
+        await page.keyboard.press('ArrowDown');
+        await page.keyboard.press('Enter');
+        await desk.dialog.getByRole('listitem').getByText(second).waitFor();
+        await page.locator('textarea:focus').waitFor();
+        await page.keyboard.press('Escape');
+        await desk.dialog.waitFor({ state: 'detached' });
+        await desk.find('button', 'thanks.open').and(page.locator(':focus')).waitFor();
     });
 
     step("a proxy's error page does not make a payment happen twice", async () => {
         const keys = [];
+        let release;
+        const delayIsSeen = new Promise((done) => { release = done; });
         await desk.page.route('**/api/payments', async (route) => {
             keys.push(route.request().headers()['idempotency-key']);
             const response = await route.fetch();
             // The second failure ends the automatic retries, so the user presses the button again.
             const failure = [502, 403][keys.length - 1];
+            if (failure === 403) await delayIsSeen;
             await route.fulfill(failure ? { status: failure, body: '<h1>Proxy error</h1>' } : { response });
         });
         const before = await emi.balance();
-        const pay = desk.page.locator('form', { has: desk.page.getByRole('heading', { name: 'Pay', exact: true }) });
-        await fill(desk.page, pay, 'Emi', '7', 'tea');
-        await pay.getByRole('button', { name: 'Pay' }).click();
-        await pay.getByText('HTTP 502').waitFor();
-        await pay.getByText('Failed').waitFor();
-        await pay.getByRole('button', { name: 'Pay' }).click();
-        await pay.getByText('Done').waitFor();
+        const pay = await fillPayment(desk, 'Emi', '7', 'tea');
+        await pay.click();
+        await desk.see(/Still sending.*HTTP 502/);
+        release();
+        await desk.page.getByRole('alert').getByText('HTTP 403').waitFor();
+        await pay.click();
+        await desk.see('You sent 7 SUN to Emi');
         await desk.page.unroute('**/api/payments');
         assert.equal(new Set(keys).size, 1);
-        assert.equal(await emi.balance(), before + 7);
+        await until('the recipient has the coins once', async () => await emi.balance() === before + 7);
     });
 
     step("a colleague's bonus neither moves a reader of the feed nor reloads their account", async () => {
         const give = (i) => emi.post('/api/bonuses', { to: aoi.id, amount: '1', message: `thanks ${i}.` }, `feed ${i}`);
-        await Promise.all(Array.from({ length: 55 }, (_, i) => give(i)));
-        await until('the feed has two pages', async () =>
-            (await emi.get(`/api/feed?before=${(await emi.get('/api/feed')).at(-1).cursor}`)).length === 6);
+        await Promise.all(Array.from({ length: 25 }, (_, i) => give(i)));
+        await until('the feed has two pages', async () => (await emi.get('/api/posts?limit=100')).items.length === 26);
+        await desk.go('home');
         await desk.page.reload();
-        await desk.page.getByRole('button', { name: 'Show older entries' }).click();
+        await desk.find('button', 'action.more').click();
         const oldest = desk.page.getByText('お天道様が見ています');
         await oldest.scrollIntoViewIfNeeded();
         const { y } = await oldest.boundingBox();
         const requests = [];
         desk.page.on('request', (request) => requests.push(new URL(request.url()).pathname));
         await give('new');
-        await desk.page.getByText('thanks new.').waitFor();
-        assert.equal(await desk.page.locator('.entries > li').count(), 57);
-        assert.ok(Math.abs((await oldest.boundingBox()).y - y) < 2, 'the entry has kept its place');
+        await desk.find('button', 'feed.newPosts').waitFor();
+        assert.equal(await desk.page.getByRole('article').count(), 27);
+        assert.ok(Math.abs((await oldest.boundingBox()).y - y) < 2, 'the post has kept its place');
         assert.ok(!requests.includes('/api/me'), `the page requested ${requests}`);
+        await desk.find('button', 'feed.newPosts').click();
+        await desk.find('button', 'feed.newPosts').waitFor({ state: 'detached' });
+        await desk.find('tab', 'feed.me').click();
+        await desk.post('thanks new.').waitFor({ state: 'detached' });
+        await oldest.waitFor();
     });
 
-    step('a user reads the history and creates an API token', async () => {
-        await phone.page.getByRole('link', { name: '履歴' }).click();
-        await phone.page.getByText('lunch').waitFor();
-        await inspect(phone, 'history');
-        await desk.page.getByRole('link', { name: 'Profile' }).click();
-        await desk.page.getByLabel('Name').fill('payday');
-        await desk.page.getByRole('button', { name: 'Create token' }).click();
-        await desk.page.getByText(/^otento_/).waitFor();
-        await inspect(desk, 'profile');
-        check(await desk.page.getByRole('link', { name: 'Administration' }).count() === 0,
-            'only administrators have the admin link');
+    step('a user filters and exports the history, and sees why coins were removed', async () => {
+        const { page } = phone;
+        await phone.go('history');
+        await phone.see('lunch');
+        await aoi.post('/api/admin/burn', { person: daichi.id, amount: '77', message: 'paid in error' }, 'burn');
+        await page.getByRole('listitem').filter({ hasText: '管理者による回収' }).getByText('paid in error').waitFor();
+        const entriesAre = (count) => until(`the history has ${count} entries`, async () => await page.locator('.entries > li').count() === count);
+        await phone.find('button', 'history.filter').click();
+        await phone.pick(page, 'Chi', 'Chidori');
+        await entriesAre(2);
+        await phone.find('combobox', 'history.kind').selectOption('transfer');
+        await entriesAre(1);
+        const [file] = await Promise.all([page.waitForEvent('download'), phone.find('link', 'history.export').click()]);
+        assert.match(readFileSync(await file.path(), 'utf8'), /^[^\n]*メッセージ[^\n]*\n[^\n]*lunch[^\n]*\n$/);
+        await page.getByLabel(phone.t('history.to')).fill('2001-01-31');
+        await phone.see(phone.t('history.noMatch'));
+        await phone.find('button', 'history.clear').click();
+        await phone.see('paid in error');
     });
 
-    step('an administrator mints coins and reads the audit and status pages', async () => {
-        await desk.page.getByRole('button', { name: 'Log out' }).click();
-        await desk.page.getByRole('button', { name: 'Aoi' }).click();
-        await desk.page.getByRole('link', { name: 'Administration' }).click();
-        const supply = section('Mint or burn coins');
-        await supply.getByLabel('User').fill('Em');
-        await supply.getByRole('button', { name: 'Emi' }).click();
-        await supply.getByLabel('Amount').fill('5');
-        await supply.getByRole('button', { name: 'Mint' }).click();
-        await answer(desk.page, 'Mint 5 SUN for Emi');
-        await supply.getByRole('status').getByText('Done').waitFor();
-        await desk.page.getByLabel('Find users').fill('Em');
-        await desk.page.getByRole('row', { name: /Botan/ }).waitFor({ state: 'detached' });
-        await inspect(desk, 'office');
-        await desk.page.getByRole('link', { name: 'Audit' }).click();
-        await desk.page.getByText('All balances match the blockchain').waitFor();
-        await desk.page.getByLabel('Search the audit log').fill('emi');
-        await desk.page.getByText('Mint 5.00 SUN for Emi').waitFor();
-        await inspect(desk, 'audit');
-        await desk.page.getByRole('link', { name: 'Status' }).click();
-        await desk.page.getByText('All systems operational').waitFor();
-        await inspect(desk, 'status');
+    step('a user edits the profile, and creates and revokes an API token', async () => {
+        const { page } = desk;
+        await openTab(desk, 'profile', 'profile.settings');
+        await page.locator('input[type=file]').setInputFiles({ name: 'notes.png', mimeType: 'image/png', buffer: Buffer.from('text') });
+        await desk.see(desk.t('picture.unreadable'));
+        // This file is larger than the 45,000 bytes that the API accepts.
+        await page.locator('input[type=file]').setInputFiles(join(ROOT, 'docs/pictures/home-desktop.png'));
+        await desk.find('button', 'action.remove').waitFor();
+        await desk.find('textbox', 'settings.reading').fill('ちどり');
+        await desk.find('combobox', 'settings.department').fill('Design');
+        await desk.find('button', 'action.save').click();
+        await page.locator('header img[src^="/api/image"]').waitFor();
+        assert.deepEqual((await emi.get('/api/users?find=ちどり')).map(({ department }) => department), ['Design']);
+
+        await desk.find('tab', 'profile.connections').click();
+        await desk.see(/^\/sun link \S+$/);
+        await desk.find('textbox', 'tokens.name').fill('payday');
+        await desk.find('button', 'tokens.create').click();
+        const program = chidori.program(await page.getByText(/^otento_/).innerText());
+        assert.equal((await program.get('/api/me')).person.id, chidori.id);
+        await desk.find('button', 'tokens.revoke').click();
+        await desk.audit('confirmation');
+        await desk.find('button', 'tokens.revoke', {}, desk.dialog).click();
+        await page.getByText('payday', { exact: true }).waitFor({ state: 'detached' });
+        await assert.rejects(program.get('/api/me'));
+        assert.equal(await page.locator('a[href="#/admin"]').count(), 0, 'only administrators have the admin link');
     });
 
-    step('coins are taken only from the user who is shown, and the user sees why', async () => {
-        await desk.page.getByRole('link', { name: 'Administration' }).click();
-        const supply = section('Mint or burn coins');
-        await supply.getByLabel('Amount').fill('77');
-        await supply.getByLabel('Message').fill('paid in error');
-        await supply.getByLabel('User').fill('Em');
-        await supply.getByRole('button', { name: 'Emi' }).click();
-        await supply.getByLabel('User').fill('Dai');
-        assert.ok(await supply.getByRole('button', { name: 'Burn' }).isDisabled(), 'a new search clears the choice');
-        await supply.getByRole('button', { name: 'Daichi' }).click();
-        await supply.getByRole('button', { name: 'Burn' }).click();
-        await answer(desk.page, 'Remove 77 SUN from Daichi');
-        await phone.page.getByRole('listitem').filter({ hasText: '管理者による回収' }).getByText('paid in error').waitFor();
-        await desk.page.getByRole('button', { name: 'Start new bonus period' }).click();
-        await answer(desk.page, 'All unused allowances expire', 'Cancel');
-        assert.equal((await aoi.get('/api/audit/events'))[0].action, 'burn');
+    step('the link of a payment request leads through the login, and its creator sees the payment', async () => {
+        await openTab(desk, 'pay', 'pay.request');
+        await desk.find('textbox', 'form.amount').fill('4');
+        await desk.find('textbox', 'request.note').fill('cake');
+        await desk.find('button', 'request.create').click();
+        await desk.find('img', 'request.qr').waitFor();
+        await desk.audit('QR code');
+        const link = await desk.page.locator('code').innerText();
+        await phone.go('profile');
+        await phone.find('button', 'profile.logOut').click();
+        await phone.find('heading', 'login.demoTitle').waitFor();
+        await phone.page.goto(link);
+        await phone.logIn('Daichi');
+        await phone.find('button', 'request.pay', { amount: '4 SUN' }).dblclick();
+        await phone.see(phone.t('request.done'));
+        await desk.page.getByText('Paid', { exact: true }).waitFor();
     });
 
-    step('a Windows-1252 file is imported, users have pages, and namesakes can be told apart and merged', async () => {
-        const others = Array.from({ length: 30 }, (_, i) => `Zed ${i + 10};z${i}@example.com\r\n`).join('');
-        await chooseFile(section('Import users'), 'File', `Name;E-Mail\r\nRenée Côté;rc1@example.com\r\nRenée Côté;rc2@example.com\r\n${others}`);
-        await section('Import users').getByRole('button', { name: 'Import' }).click();
-        await desk.page.getByText('New users: 32').waitFor();
-        await desk.page.getByRole('button', { name: 'Next page' }).click();
-        await desk.page.getByRole('row', { name: /Zed 39/ }).waitFor();
-        const merge = section('Merge duplicate accounts');
-        for (const [label, address] of [['Account to close', 'rc2@'], ['Account to keep', 'rc1@']]) {
-            await merge.getByLabel(label).fill('Renée');
-            await merge.getByRole('button', { name: `Renée Côté ${address}` }).click();
+    step("the theme is kept, and any company color stays readable", async () => {
+        const { accentColors } = await importSource('lib/color.ts');
+        assert.equal(accentColors('#1d4ed8', 'light').accent, '#1d4ed8', 'a readable color is not changed');
+        for (const [color, theme] of [['#ffff00', 'light'], ['#000000', 'dark']]) {
+            await aoi.post('/api/admin/company', { color });
+            await openTab(desk, 'profile', 'profile.settings');
+            await desk.find('radio', `theme.${theme}`).check();
+            await desk.visit('#/home?filter=me');
+            await desk.page.reload();
+            await desk.post('お天道様').waitFor();
+            const applied = await desk.page.evaluate((name) => {
+                const style = globalThis.getComputedStyle(globalThis.document.documentElement);
+                return [style.colorScheme, style.getPropertyValue(`--accent-${name}`)];
+            }, theme);
+            assert.deepEqual(applied, [theme, accentColors(color, theme).accent]);
+            await desk.audit(`home in ${color}`);
         }
-        await merge.getByRole('button', { name: 'Merge' }).click();
-        await answer(desk.page, /Close the account of Renée Côté \(rc2@/);
-        await desk.page.getByText(/Merge Renée Côté \(rc2@example.com\) \w+ into/).waitFor();
-        await inspect(desk, 'merge');
     });
 
-    step('a payroll is previewed, corrected and confirmed, and a saved copy pays no one again', async () => {
-        await desk.page.getByRole('link', { name: 'Payroll' }).click();
-        await desk.page.getByLabel('Batch name').fill('2027-01 <wages> & more');
-        const preview = async (text) => {
-            await chooseFile(desk.page, 'File', text);
-            await desk.page.getByRole('button', { name: 'Preview' }).click();
-        };
-        await preview('email,amount\nz0@example.com,300\n\nnobody@example.com,1\n');
-        await desk.page.getByRole('row', { name: /^4 .*no active user/ }).waitFor();
-        await inspect(desk, 'payroll-problems');
-        await preview('email,amount\nz0@example.com,300\nz1@example.com,1\n');
-        await desk.page.getByRole('button', { name: 'Pay now' }).click();
-        assert.equal((await aoi.get('/api/admin/payrolls'))[0].state, 'ready', 'choosing a file pays nothing');
-        await answer(desk.page, 'Pay 301.00 SUN');
-        await desk.page.getByText('Complete').waitFor();
-        await preview('email,amount\r\nz1@example.com,2\r\nz0@example.com,300\r\n');
-        await desk.page.getByText('Already paid 1.00 SUN').waitFor();
-        assert.equal(await desk.page.getByRole('button', { name: 'Pay now' }).count(), 0);
-        await inspect(desk, 'payroll-paid');
-    });
-
-    step('a second administrator reviews and approves a payroll in Japanese on a phone', async () => {
-        await aoi.post('/api/admin/user', { person: daichi.id, role: 'admin' });
-        await aoi.post('/api/admin/limit', { amount: '10' });
-        await aoi.post('/api/admin/payroll', { table: 'email,amount\nz2@example.com,5000' }, '2027-02');
+    step('the wallet is installable, and its service worker stores no API response', async () => {
+        const session = await phone.context.newCDPSession(phone.page);
+        const { errors, data } = await session.send('Page.getAppManifest');
+        assert.deepEqual(errors, []);
+        // The test's browser context is private, which is the only obstacle.
+        const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
+        assert.deepEqual(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito'), []);
+        for (const { src } of JSON.parse(data).icons) assert.equal((await fetch(new URL(src, pages.url))).headers.get('content-type'), 'image/png');
+        await phone.page.evaluate(() => globalThis.navigator.serviceWorker.ready);
+        await phone.go('home');
         await phone.page.reload();
-        await phone.page.getByRole('link', { name: '管理', exact: true }).click();
-        await phone.page.getByRole('link', { name: '明細を確認' }).waitFor();
-        await inspect(phone, 'administration-phone');
-        await phone.page.getByRole('link', { name: '明細を確認' }).click();
-        await phone.page.getByRole('row', { name: /Zed 12/ }).waitFor();
-        await inspect(phone, 'payroll-phone');
-        await phone.page.getByRole('button', { name: '承認', exact: true }).click();
-        await answer(phone.page, '合計 5,000.00 SUN', '実行する');
-        await phone.page.getByRole('row', { name: /Zed 12.*支給済み/ }).waitFor();
+        await phone.post('thanks new.').waitFor();
+        const stored = await phone.page.evaluate(async () => {
+            const [name] = await globalThis.caches.keys();
+            return (await (await globalThis.caches.open(name)).keys()).map(({ url }) => new URL(url).pathname);
+        });
+        assert.ok(stored.includes('/') && stored.every((path) => /^\/([\w-]+\.(js|css|svg))?$/.test(path)), stored.join());
+        assert.ok(!stored.some((path) => path.includes('Admin')), 'the administration pages are loaded on demand');
     });
 
-    step('an outage shows a notice and the status, not the login question', async () => {
+    step('a pause and an outage show a notice and the status, not the login question', async () => {
+        await desk.visit('#/status');
+        await desk.see('All systems operational');
+        await aoi.post('/api/admin/pause', {}, 'pause');
+        await desk.see('Payments are paused');
         const status = { ...await aoi.get('/api/status'), behind: true, waitingReason: 'no node responds' };
         await desk.page.route('**/api/status', (route) => route.fulfill({ json: status }));
-        await desk.page.getByRole('link', { name: 'History' }).click();
-        await desk.page.getByText('Recent entries may be missing').waitFor();
+        await desk.go('history');
+        await desk.find('heading', 'nav.history').waitFor();
+        await desk.see('Recent entries may be missing');
         await desk.page.route('**/api/me', (route) => route.fulfill({ status: 503, json: { error: 'down', code: 'CHAIN_UNAVAILABLE' } }));
         await desk.page.reload();
-        await desk.page.getByText('The wallet is not responding').waitFor();
-        assert.equal(await desk.page.getByText('Log in to your wallet').count(), 0);
-        await desk.page.getByRole('link', { name: 'Status' }).click();
-        await desk.page.getByText('no node responds').waitFor();
-        const me = { ...await aoi.get('/api/me'), ledger: false };
+        await desk.see('The wallet is not responding');
+        assert.equal(await desk.find('heading', 'login.demoTitle').count(), 0);
+        await desk.find('link', 'status.title').click();
+        await desk.see('No node responds');
+        await desk.audit('outage');
+        const me = { ...await chidori.get('/api/me'), ledger: false };
         await desk.page.route('**/api/me', (route) => route.fulfill({ json: me }));
-        await desk.page.getByText('The blockchain is not responding').waitFor();
+        await desk.see('The blockchain is not responding');
         await desk.page.unrouteAll();
         await desk.page.getByText('The blockchain is not responding').waitFor({ state: 'detached' });
     });
 
     step('the pages have no console errors, foreign requests or accessibility violations', () => {
-        for (const window of [desk, phone]) {
-            check(real(window).length === 0, `the pages have no problems:\n${real(window).join('\n')}`);
-        }
+        assert.deepEqual([...desk.problems, ...phone.problems], []);
+    });
+
+    step('the installed page starts without the server, and reconnects', async () => {
+        await wallet.stop();
+        await phone.page.reload();
+        await phone.see(phone.t('state.offline'));
+        await wallet.serve();
+        await phone.post('thanks new.').waitFor();
     });
 });
