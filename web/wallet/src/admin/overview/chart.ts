@@ -34,7 +34,8 @@ export interface ChartData {
     series: { label: string; values: number[] }[];
 }
 
-const LABEL_LENGTH_MAX = 16;
+/** In Latin letters. A Japanese character is about twice as wide. */
+const LABEL_LENGTH_MAX = 20;
 
 /** Returns the color of a design token in the current theme. A canvas cannot resolve custom properties. */
 function colorOf(canvas: HTMLCanvasElement, token: string) {
@@ -44,7 +45,8 @@ function colorOf(canvas: HTMLCanvasElement, token: string) {
 
 function shorten(label = '') {
     const letters = [...label];
-    return letters.length > LABEL_LENGTH_MAX ? `${letters.slice(0, LABEL_LENGTH_MAX - 1).join('')}…` : label;
+    const lengthMax = /^[\p{sc=Latin}\p{sc=Common}]*$/u.test(label) ? LABEL_LENGTH_MAX : LABEL_LENGTH_MAX / 2;
+    return letters.length > lengthMax ? `${letters.slice(0, lengthMax - 1).join('')}…` : label;
 }
 
 /** Draws a chart, and returns the function that removes it. */

@@ -61,3 +61,9 @@
     </List>
 </Card>
 {#if isUploading}<UploadDialog onclose={() => (isUploading = false)} />{/if}
+
+<style>
+    a:not(:hover) {
+        text-decoration: none;
+    }
+</style>

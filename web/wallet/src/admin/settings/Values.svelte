@@ -84,15 +84,16 @@
                         />
                         <Field label={t('values.nameJa')} lang="ja" maxlength={40} bind:value={value.nameJa} />
                     </div>
-                    <div class="buttons row tight">
-                        <Button
-                            small
-                            variant="ghost"
-                            icon={ArrowUp}
-                            label={t('values.up', { name })}
-                            disabled={index === 0}
-                            onclick={() => values.splice(index - 1, 0, ...values.splice(index, 1))}
-                        />
+                    <div class="buttons row tight end">
+                        {#if index > 0}
+                            <Button
+                                small
+                                variant="ghost"
+                                icon={ArrowUp}
+                                label={t('values.up', { name })}
+                                onclick={() => values.splice(index - 1, 0, ...values.splice(index, 1))}
+                            />
+                        {/if}
                         <Button
                             small
                             variant="ghost"
@@ -118,6 +119,7 @@
     .buttons {
         flex: none;
         align-self: flex-end;
+        min-width: 5rem;
         min-height: var(--control-height);
     }
 </style>

@@ -184,6 +184,8 @@ export const en = {
     'history.none': 'No entries',
     'entry.bonus.in': 'Received thanks',
     'entry.bonus.out': 'Gave thanks',
+    'entry.reaction.in': 'Received a reaction',
+    'entry.reaction.out': 'Reacted to a post',
     'entry.transfer.in': 'Received a payment',
     'entry.transfer.out': 'Sent a payment',
     'entry.mint': 'Minted',

@@ -175,6 +175,8 @@ export const ja: Japanese<typeof en> = {
     'history.none': '履歴はありません',
     'entry.bonus.in': '感謝の受け取り',
     'entry.bonus.out': '感謝を贈る',
+    'entry.reaction.in': 'リアクションの受け取り',
+    'entry.reaction.out': 'リアクション',
     'entry.transfer.in': '送金の受け取り',
     'entry.transfer.out': '送金',
     'entry.mint': '発行',

@@ -44,7 +44,7 @@
         if (type === 'mint' || type === 'burn') {
             return t(category === 'reward' ? `entry.${type}.reward` : `entry.${type}`);
         }
-        return t(`entry.${type}.${outgoing ? 'out' : 'in'}`);
+        return t(`entry.${type === 'bonus' && category === 'reaction' ? category : type}.${outgoing ? 'out' : 'in'}`);
     }
 </script>
 
@@ -76,8 +76,10 @@
                         {#if entry.reversed}<Badge>{t('reverse.reversed')}</Badge>{/if}
                         {#if entry.message}<small class="user-text">{entry.message}</small>{/if}
                     </th>
-                    <td>
-                        {#if isBetweenUsers(entry) && otherId}<a href={userLink(otherId)}><bdi>{other}</bdi></a>{/if}
+                    <td class="other">
+                        {#if isBetweenUsers(entry) && otherId}<a class="plain-link" href={userLink(otherId)}>
+                                <bdi>{other}</bdi>
+                            </a>{/if}
                     </td>
                     <td class="small muted nowrap">{formatDateTime(entry.atMs)}</td>
                     <td class="number"><Amount value={entry.amount} sign={signOf(entry)} /></td>
@@ -96,3 +98,11 @@
     </List>
 </Card>
 {#if reversing}<ReverseDialog transactions={[reversing]} onclose={() => (reversing = '')} />{/if}
+
+<style>
+    @container (min-width: 44rem) {
+        .other {
+            width: 20%;
+        }
+    }
+</style>
