@@ -5,8 +5,7 @@ import { parseOptions, until } from '../e2e/lib.mjs';
 import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
 import { keepSessions, restartAt } from '../e2e/wallet/clock.mjs';
 import { logInAs, Wallet } from '../e2e/wallet/wallet.mjs';
-import { launch } from './browser.mjs';
-import { importSource, pagesOf, WalletWindow } from './wallet-window.mjs';
+import { importSource, launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ sizes: 'phone,desktop', languages: 'en,ja', 'served-by': '' });
 const ADMIN_TEXTS = { ...await importSource('admin/text/en.ts'), ...await importSource('admin/text/ja.ts') };
@@ -61,11 +60,7 @@ async function joinerIsThanked({ window, buddy, id, name }) {
     await window.post(`Welcome, ${name}!`).waitFor();
     await window.seeCoins('balance', 50);
     await window.audit('home');
-    const unread = async () => {
-        const bell = window.page.locator('a[href="#/notifications"] .unread');
-        return await bell.count() > 0;
-    };
-    await until('the bell has a badge', unread);
+    await window.page.locator('a[href="#/notifications"] .unread').waitFor();
     await window.go('notifications');
     const notification = window.page.getByRole('main').getByRole('link').filter({ hasText: `Welcome, ${name}!` });
     assert.equal(/[ぁ-ん]/.test(await notification.locator('.text').first().innerText()), window.language === 'ja');
@@ -109,9 +104,9 @@ async function joinerGivesThanks({ window, buddy, name, size }) {
     await window.audit('thanks');
     await tap(window.find('button', 'thanks.send'));
     await window.dialog.waitFor({ state: 'detached' });
-    await window.post(`A good first week for ${name}`).getByText('+5 SUN').waitFor();
+    await window.post(`A good first week for ${name}`).getByText('+10 SUN').waitFor();
     assert.ok(await page.evaluate(() => globalThis.taps) <= TAPS_MAX, `a bonus takes at most ${TAPS_MAX} taps`);
-    await window.seeCoins('allowance', 93);
+    await window.seeCoins('allowance', 88);
 }
 
 async function joinerSpends({ window, buddy, joiner, id }) {
@@ -231,7 +226,7 @@ await suite("a month in the wallet's pages", async () => {
 
     step('the allowances renew, and the open pages show that', async () => {
         const { renewsMs } = await emi.get('/api/allowance');
-        for (const { window } of MONTHS) await window.seeCoins('allowance', 93);
+        for (const { window } of MONTHS) await window.seeCoins('allowance', 88);
         await keepSessions(wallet);
         await restartAt(wallet, renewsMs + DAY_MS);
         for (const { window } of MONTHS) {

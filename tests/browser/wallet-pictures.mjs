@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { check, parseOptions, ROOT, run } from '../e2e/lib.mjs';
 import { step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
-import { launch } from './browser.mjs';
-import { pagesOf, WalletWindow } from './wallet-window.mjs';
+import { launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ out: join(ROOT, 'docs/pictures'), all: '', language: 'en', 'served-by': '' });
 const BYTES_MAX = 150_000;

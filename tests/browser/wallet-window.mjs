@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { chromium } from 'playwright-core';
 import { serve } from '../../web/serve.mjs';
 import { ROOT } from '../e2e/lib.mjs';
 import { WIDTHS } from './browser.mjs';
@@ -10,6 +11,10 @@ import { WIDTHS } from './browser.mjs';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Most steps wait for the ledger, which can be slow on a busy machine. */
 const TIMEOUT_MS = 90_000;
+
+/** Starts Chromium without its emulated GPU, which takes much CPU time, and without colored font smoothing. */
+export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer', '--disable-lcd-text'] });
 
 /** Imports a TypeScript module from web/wallet/src. */
 export async function importSource(path) {

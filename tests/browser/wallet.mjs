@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { parseOptions, ROOT, until } from '../e2e/lib.mjs';
 import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
-import { launch } from './browser.mjs';
-import { importSource, pagesOf, WalletWindow } from './wallet-window.mjs';
+import { importSource, launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ 'served-by': '' });
 const wallet = await Wallet.start(options);

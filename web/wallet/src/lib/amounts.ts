@@ -20,11 +20,14 @@ export function typedUnits(typed: string) {
     return plain && fraction.length <= places() ? toUnits(plain) : null;
 }
 
-/** Returns round whole amounts near the given shares of `budget`, in ascending order and without repeats. */
-export function roundShares(budget: string, shares: number[]) {
+/** Returns round whole amounts near the given shares of the user's allowance, up to what is left of it. */
+export function suggestAmounts(shares: number[]) {
+    const left = Number(wallet.me?.toGiveAway ?? 0);
+    const budget = Math.max(left, Number(wallet.allowance?.amount ?? 0));
     const round = (amount: number) => {
         const magnitude = 10 ** Math.floor(Math.log10(amount));
-        return BigInt(magnitude * ([5, 2].find((step) => step * magnitude <= amount) ?? 1)).toString();
+        return magnitude * ([5, 2].find((step) => step * magnitude <= amount) ?? 1);
     };
-    return [...new Set(shares.map((share) => round(Math.max(1, Number(budget) * share))))];
+    const amounts = shares.map((share) => Math.min(round(Math.max(1, budget * share)), Math.floor(left)));
+    return [...new Set(amounts)].filter((amount) => amount > 0).map((amount) => BigInt(amount).toString());
 }

@@ -99,10 +99,12 @@ export async function submitPayment<T extends Payment = Payment>(
     body: object,
     onPending: (reason: string) => void = () => {},
 ): Promise<T> {
-    const identity = JSON.stringify([wallet.me?.person.id, path, body]);
+    const userId = wallet.me?.person.id;
+    const identity = JSON.stringify([userId, path, body]);
     const idempotencyKey = unsettledKeys.get(identity) ?? crypto.randomUUID();
     unsettledKeys.set(identity, idempotencyKey);
-    for (;;) {
+    // A retry must not use the session of the next user of this browser.
+    while (wallet.me?.person.id === userId) {
         try {
             const payment = await post<T>(path, body, idempotencyKey);
             if (payment.state !== 'sending') {
@@ -121,6 +123,7 @@ export async function submitPayment<T extends Payment = Payment>(
             setTimeout(resume, RETRY_MS);
         });
     }
+    throw new Error(t('payment.loggedOut'));
 }
 
 /** Saves a file from the API. Unlike a plain link, it throws the server's error if there is no file. */

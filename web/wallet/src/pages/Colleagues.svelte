@@ -3,7 +3,7 @@
     import Heart from '@lucide/svelte/icons/heart';
     import Search from '@lucide/svelte/icons/search';
     import { get } from '../lib/api';
-    import { t } from '../lib/i18n.svelte';
+    import { language, t } from '../lib/i18n.svelte';
     import { PagedList } from '../lib/loading.svelte';
     import type { User } from '../lib/types';
     import Button from '../ui/Button.svelte';
@@ -15,6 +15,7 @@
     import Person from '../ui/Person.svelte';
     import { openThanks } from './thanks/thanks.svelte';
 
+    const PAGE_SIZE = 100;
     const TYPING_PAUSE_MS = 200;
     let typed = $state('');
     let find = $state('');
@@ -25,8 +26,12 @@
         return () => clearTimeout(timer);
     });
     const list = new PagedList(async (after) => {
-        const items = await get<User[]>('/api/users', { find, after });
-        return { items, next: items.at(-1)?.next ?? '' };
+        const users = await get<User[]>('/api/users', { find, after, limit: PAGE_SIZE });
+        // The API has no alphabetical order, so only each page can be sorted.
+        const { compare } = new Intl.Collator(language());
+        const sortKey = (user: User) => (language() === 'ja' && user.reading) || user.name;
+        const items = find ? users : users.toSorted((one, other) => compare(sortKey(one), sortKey(other)));
+        return { items, next: users.at(-1)?.next ?? '' };
     });
 </script>
 

@@ -1,6 +1,7 @@
 <!-- @component The feed, with the user's balance and allowance. -->
 <script lang="ts">
     import Heart from '@lucide/svelte/icons/heart';
+    import { MediaQuery } from 'svelte/reactivity';
     import { t } from '../lib/i18n.svelte';
     import { navigate, route } from '../lib/router.svelte';
     import type { Me } from '../lib/types';
@@ -14,7 +15,6 @@
     import Suggestions from './feed/Suggestions.svelte';
     import Summary from './feed/Summary.svelte';
     import { openThanks } from './thanks/thanks.svelte';
-    import { MediaQuery } from 'svelte/reactivity';
 
     let { me }: { me: Me } = $props();
 

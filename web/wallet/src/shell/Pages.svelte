@@ -1,9 +1,11 @@
 <!-- @component Shows the page that the route names to a user who is logged in. -->
 <script lang="ts">
+    import { get } from '../lib/api';
     import { t } from '../lib/i18n.svelte';
+    import { Resource } from '../lib/loading.svelte';
     import { route } from '../lib/router.svelte';
     import { wallet } from '../lib/state.svelte';
-    import type { Me } from '../lib/types';
+    import type { Allowance, Me } from '../lib/types';
     import { watchUnread } from '../lib/unread.svelte';
     import Colleague from '../pages/Colleague.svelte';
     import Colleagues from '../pages/Colleagues.svelte';
@@ -29,6 +31,13 @@
     const id = $derived(route.parts[1] ?? '');
     const loadAdmin = () => import('../admin/Admin.svelte');
 
+    const allowance = new Resource(() => {
+        void wallet.changes;
+        return get<Allowance>('/api/allowance');
+    });
+    $effect(() => {
+        wallet.allowance = allowance.value ?? null;
+    });
     watchUnread();
     $effect(() => {
         void page;

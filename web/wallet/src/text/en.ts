@@ -18,6 +18,8 @@ export const en = {
     'language.en': 'English',
     'language.ja': '日本語',
     'payment.failed': 'The coins could not be sent.',
+    'payment.loggedOut':
+        'You were logged out while coins were being sent. Check your history before you send them again.',
     'payment.pending': 'Still sending. The coins will be sent only once.',
     'state.behind': 'The wallet is catching up with the blockchain. Recent entries may be missing.',
     'state.ledgerDown': 'The blockchain is not responding, so your balance may be out of date and payments must wait.',

@@ -22,6 +22,7 @@ export const ja: Japanese<typeof en> = {
     'language.en': 'English',
     'language.ja': '日本語',
     'payment.failed': 'コインを送れませんでした。',
+    'payment.loggedOut': '送信中にログアウトされました。もう一度送る前に、履歴を確認してください。',
     'payment.pending': '送信中です。二重に送られることはありません。',
     'state.behind': '台帳と同期しています。最近の取引がまだ表示されていない可能性があります。',
     'state.ledgerDown': '台帳に接続できません。残高が最新でない可能性があり、送金は復旧後に処理されます。',

@@ -1,7 +1,7 @@
 <!-- @component Chooses a reaction, and optionally coins from the allowance for the post's recipients. -->
 <script lang="ts">
     import { Action } from '../../lib/action.svelte';
-    import { fromUnits, roundShares, toUnits } from '../../lib/amounts';
+    import { fromUnits, suggestAmounts, toUnits } from '../../lib/amounts';
     import { coins, formatNumber } from '../../lib/format';
     import { t } from '../../lib/i18n.svelte';
     import { wallet } from '../../lib/state.svelte';
@@ -17,13 +17,12 @@
     const SUGGESTED_SHARES = [0.01, 0.02, 0.05, 0.1];
     const action = new Action();
     const left = wallet.me?.toGiveAway ?? '0';
+    const suggested = suggestAmounts(SUGGESTED_SHARES);
     const recipients = $derived(
         post.reversed ? 0 : post.to.filter((user) => user.active && user.id !== wallet.me?.person.id).length,
     );
     const costOf = (each: string) => toUnits(each) * BigInt(recipients);
-    const amounts = $derived(
-        recipients > 0 ? roundShares(left, SUGGESTED_SHARES).filter((each) => costOf(each) <= toUnits(left)) : [],
-    );
+    const amounts = $derived(recipients > 0 ? suggested.filter((each) => costOf(each) <= toUnits(left)) : []);
 
     let emoji = $state(DEFAULT_EMOJI);
     let amount = $state('');

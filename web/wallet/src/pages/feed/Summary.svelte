@@ -1,9 +1,7 @@
 <!-- @component The user's allowance with its expiry, and their balance. -->
 <script lang="ts">
-    import { get } from '../../lib/api';
     import { DAY_MS, formatTime } from '../../lib/format';
     import { t } from '../../lib/i18n.svelte';
-    import { Resource } from '../../lib/loading.svelte';
     import { wallet } from '../../lib/state.svelte';
     import type { Allowance, Me } from '../../lib/types';
     import Amount from '../../ui/Amount.svelte';
@@ -11,11 +9,8 @@
     let { me }: { me: Me } = $props();
 
     const URGENT_MS = 3 * DAY_MS;
-    const allowance = new Resource(() => {
-        void wallet.changes;
-        return get<Allowance>('/api/allowance');
-    });
-    const { amount = '0', interval = 'off', renewsMs = 0 } = $derived(allowance.value ?? ({} as Partial<Allowance>));
+
+    const { amount = '0', interval = 'off', renewsMs = 0 } = $derived(wallet.allowance ?? ({} as Partial<Allowance>));
     const left = $derived(Number(me.toGiveAway));
     const share = $derived(left > 0 ? left / Math.max(left, Number(amount)) : 0);
     // A period ends at midnight in the company's time zone.

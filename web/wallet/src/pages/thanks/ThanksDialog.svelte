@@ -3,7 +3,7 @@
     import Heart from '@lucide/svelte/icons/heart';
     import { onDestroy } from 'svelte';
     import { Action } from '../../lib/action.svelte';
-    import { fromUnits, roundShares, toUnits, typedUnits } from '../../lib/amounts';
+    import { fromUnits, suggestAmounts, toUnits, typedUnits } from '../../lib/amounts';
     import { toast } from '../../lib/feedback.svelte';
     import { coins, formatList, formatNumber, valueName } from '../../lib/format';
     import { t } from '../../lib/i18n.svelte';
@@ -31,7 +31,7 @@
     const userId = $derived(me.person.id);
     const colleagues = new Resource(() => suggestColleagues(userId));
     // The suggestions do not change while the form is open, so the user sends the amount that they saw.
-    const amounts = roundShares(wallet.me?.toGiveAway ?? '0', SUGGESTED_SHARES);
+    const amounts = suggestAmounts(SUGGESTED_SHARES);
     const values = (wallet.company?.values ?? []).map((known) => known.id);
 
     let to = $state(thanks.to);
