@@ -1,7 +1,8 @@
 <!-- @component One post: who thanked whom, the message, the company value and the reactions. -->
 <script lang="ts">
     import Flag from '@lucide/svelte/icons/flag';
-    import { valueName } from '../../lib/format';
+    import { fromUnits, toUnits } from '../../lib/amounts';
+    import { coins, valueName } from '../../lib/format';
     import { t } from '../../lib/i18n.svelte';
     import { wallet } from '../../lib/state.svelte';
     import type { Post, User } from '../../lib/types';
@@ -19,6 +20,7 @@
     const NAMES_MAX = 3;
     const id = $props.id();
     const [beforeSender, afterSender] = $derived(t('post.from', { name: '|' }).split('|'));
+    const added = $derived(post.reactions.reduce((sum, { amount }) => sum + toUnits(amount), 0n));
     let isReporting = $state(false);
 </script>
 
@@ -58,9 +60,12 @@
         </div>
         <div class="stack tight">
             {#if post.message}<p class="user-text">{post.message}</p>{/if}
-            {#if post.value || post.reversed || post.hidden || post.reported}
+            {#if post.value || added > 0n || post.reversed || post.hidden || post.reported}
                 <p class="row tight wrap">
                     {#if post.value}<Badge># {valueName(post.value)}</Badge>{/if}
+                    {#if added > 0n}<Badge tone="accent">
+                            {t('reaction.added', { amount: coins(fromUnits(added)) })}
+                        </Badge>{/if}
                     {#if post.reversed}<Badge tone="warn">{t('post.reversed')}</Badge>{/if}
                     {#if post.hidden}<Badge tone="bad">{t('post.hidden')}</Badge>{:else if post.reported}<Badge
                             tone="warn"

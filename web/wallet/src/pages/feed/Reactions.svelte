@@ -1,10 +1,9 @@
 <!-- @component A post's reactions. A tap adds or removes the user's own, and a dialog adds coins to one. -->
 <script lang="ts">
     import SmilePlus from '@lucide/svelte/icons/face-slightly-smiling-plus';
-    import { fromUnits, toUnits } from '../../lib/amounts';
     import { errorMessage, get, post as send } from '../../lib/api';
     import { toast } from '../../lib/feedback.svelte';
-    import { coins, formatList, formatNumber } from '../../lib/format';
+    import { formatList, formatNumber } from '../../lib/format';
     import { t } from '../../lib/i18n.svelte';
     import type { Post, Reaction } from '../../lib/types';
     import { DEFAULT_EMOJI, emojiName } from './emoji';
@@ -17,7 +16,6 @@
         post.reactions.find(({ emoji }) => emoji === DEFAULT_EMOJI) ?? NO_REACTION,
         ...post.reactions.filter(({ emoji, count }) => emoji !== DEFAULT_EMOJI && count > 0),
     ]);
-    const added = $derived(post.reactions.reduce((sum, { amount }) => sum + toUnits(amount), 0n));
     let isChoosing = $state(false);
     let isToggling = false;
 
@@ -59,9 +57,6 @@
     <button type="button" aria-label={t('reaction.add')} title={t('reaction.add')} onclick={() => (isChoosing = true)}>
         <SmilePlus size={17} />
     </button>
-    {#if added > 0n}<span class="added small muted">
-            {t('reaction.added', { amount: coins(fromUnits(added)) })}
-        </span>{/if}
 </div>
 {#if isChoosing}<ReactionDialog {post} onsent={update} onclose={() => (isChoosing = false)} />{/if}
 
@@ -94,8 +89,5 @@
     .emoji {
         font-family: var(--font-emoji);
         font-size: var(--text-md);
-    }
-    .added {
-        margin-left: var(--space-1);
     }
 </style>

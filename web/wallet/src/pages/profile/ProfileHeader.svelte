@@ -1,7 +1,7 @@
 <!-- @component The top of a profile: picture, name, reading and department, with actions as children. -->
 <script lang="ts">
     import type { Snippet } from 'svelte';
-    import { coinName, userDetails } from '../../lib/format';
+    import { coinName } from '../../lib/format';
     import type { User } from '../../lib/types';
     import Avatar from '../../ui/Avatar.svelte';
 
@@ -16,7 +16,7 @@
         <div class="grow">
             <h1><bdi>{user.name}</bdi></h1>
             {#if user.reading}<p class="small muted">{user.reading}</p>{/if}
-            <p class="small muted">{userDetails(user)}</p>
+            <p class="small muted">{[user.department, user.email].filter(Boolean).join(' · ')}</p>
         </div>
     </div>
     <div class="row tight wrap">{@render children()}</div>
@@ -28,6 +28,6 @@
         gap: var(--space-4);
     }
     .identity {
-        flex: 1 1 18rem;
+        flex: 1 1 auto;
     }
 </style>
