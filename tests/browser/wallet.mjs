@@ -67,15 +67,15 @@ await suite("the wallet's pages in a browser", async () => {
         for (const name of ['Chidori', 'Hikari']) await phone.pick(phone.dialog, name.slice(0, 3), name);
         await phone.find('textbox', 'form.message').fill('お天道様が見ています <b>');
         await phone.dialog.locator('input[value=help]').check();
-        await phone.find('textbox', 'thanks.otherAmount').fill('６０');
-        await phone.see('贈れるコインは100 SUNまでです');
+        await phone.find('textbox', 'thanks.otherAmount').fill('６００');
+        await phone.see('贈れるコインは1,000 SUNまでです');
         await phone.find('button', 'thanks.send').click();
         await phone.dialog.getByRole('alert').waitFor();
         await phone.find('textbox', 'thanks.otherAmount').fill('３０');
         await phone.see('合計 60 SUN');
         await phone.find('button', 'thanks.send').click();
         await phone.see('に感謝を贈りました');
-        await phone.seeCoins('allowance', 40);
+        await phone.seeCoins('allowance', 940);
         await desk.post('お天道様が見ています <b>').getByRole('link', { name: 'Hikari' }).waitFor();
         await desk.seeCoins('balance', '1,017.50');
         assert.equal((await emi.get('/api/posts')).items[0].value, 'help');
