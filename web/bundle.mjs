@@ -13,6 +13,8 @@ const TYPES = {
     js: 'text/javascript; charset=utf-8',
     css: 'text/css; charset=utf-8',
     svg: 'image/svg+xml',
+    png: 'image/png',
+    webmanifest: 'application/manifest+json',
     txt: 'text/plain; charset=utf-8',
 };
 
@@ -30,7 +32,8 @@ function compress(bytes) {
 
 /// Returns the licence texts of the bundled packages, which must be distributed with them.
 function licences(inputs) {
-    const folders = new Set(inputs.map((path) => PACKAGE_FOLDER.exec(path)?.[0]).filter(Boolean));
+    const files = inputs.filter((path) => !path.startsWith('style:'));
+    const folders = new Set(files.map((path) => PACKAGE_FOLDER.exec(path)?.[0]).filter(Boolean));
     return [...folders]
         .sort()
         .map((folder) => {
@@ -67,12 +70,19 @@ async function compile(source, splitting) {
     return built;
 }
 
+/// Returns the page's style sheet followed by the styles of all its components, including those loaded on demand.
+const styleOf = (built) =>
+    [/^style-\w+\.css$/, /^app-\w+\.css$/]
+        .map((name) => built.outputFiles.find(({ path }) => name.test(basename(path)))?.text ?? '')
+        .join('');
+
 /// Builds the page in the folder `page` as one HTML document. Its content security policy allows only its own script
 /// and style, so the page can neither load nor send anything.
 export async function standalone(page) {
     const source = join(HERE, page, 'src');
     const built = await compile(source, false);
-    const [script, style] = ['.js', '.css'].map((end) => built.outputFiles.find(({ path }) => path.endsWith(end)).text);
+    const script = built.outputFiles.find(({ path }) => path.endsWith('.js')).text;
+    const style = styleOf(built);
     if (/<\/(script|style)|<!--[^]*<script/i.test(script + style)) {
         throw new Error(`the code of ${page} contains markup that would end its element: escape that string`);
     }
@@ -90,15 +100,50 @@ export async function standalone(page) {
     return template.replace(new RegExp(Object.keys(parts).join('|'), 'g'), (name) => parts[name]);
 }
 
+/// Returns the paths of the scripts that the browser needs to start the page. The first one imports the others.
+function startScripts(built) {
+    const { outputs } = built.metafile;
+    const scripts = new Set(Object.keys(outputs).filter((path) => /\/app-\w+\.js$/.test(path)));
+    for (const script of scripts) {
+        outputs[script].imports
+            .filter(({ kind }) => kind === 'import-statement')
+            .forEach(({ path }) => scripts.add(path));
+    }
+    return [...scripts].map((path) => `/${basename(path)}`);
+}
+
+/// Returns the manifest, its icons and the service worker from the page's folder `install`, which make the page
+/// installable as an app. The service worker stores `startFiles`.
+function installFiles(folder, startFiles) {
+    const manifest = JSON.parse(readFileSync(join(folder, 'manifest.json'), 'utf8'));
+    const icons = new Map();
+    for (const icon of manifest.icons) {
+        const bytes = readFileSync(join(folder, icon.src));
+        icon.src = `/${basename(icon.src, '.png')}-${hashOf(bytes).slice(0, 8)}.png`;
+        icons.set(icon.src, { path: icon.src, bytes });
+    }
+    const { code } = esbuild.transformSync(readFileSync(join(folder, 'service-worker.js'), 'utf8'), {
+        define: { START_FILES: JSON.stringify(startFiles) },
+        minify: true,
+    });
+    // These two names have no dash, because browsers must ask the server for their current version.
+    return [
+        { path: '/manifest.webmanifest', bytes: Buffer.from(JSON.stringify(manifest)) },
+        { path: '/worker.js', bytes: Buffer.from(code) },
+        ...icons.values(),
+    ];
+}
+
 /// Builds the page in the folder `page` and returns its files as [{path, type, bytes, gzip}], with the HTML first.
 export async function bundle(page) {
     const source = join(HERE, page, 'src');
     const built = await compile(source, true);
     /** @type {{path: string, bytes: Buffer, type?: string}[]} */
-    const files = built.outputFiles.map((file) => ({
-        path: `/${basename(file.path)}`,
-        bytes: Buffer.from(file.contents),
-    }));
+    const files = built.outputFiles
+        .filter((file) => !file.path.endsWith('.css'))
+        .map((file) => ({ path: `/${basename(file.path)}`, bytes: Buffer.from(file.contents) }));
+    const style = Buffer.from(styleOf(built));
+    files.push({ path: `/style-${hashOf(style).slice(0, 8)}.css`, bytes: style });
     const icon = readFileSync(join(HERE, 'shared/icon.svg'));
     files.push({ path: `/icon-${hashOf(icon).slice(0, 8)}.svg`, bytes: icon });
     files.push({ path: '/licences.txt', bytes: Buffer.from(licences(Object.keys(built.metafile.inputs))) });
@@ -109,7 +154,12 @@ export async function bundle(page) {
     }
 
     const named = (start) => `.${files.find((file) => file.path.startsWith(start)).path}`;
+    if (existsSync(join(source, 'install'))) {
+        const startFiles = [...startScripts(built), named('/style-').slice(1), named('/icon-').slice(1)];
+        files.push(...installFiles(join(source, 'install'), startFiles));
+    }
     const html = readFileSync(join(source, 'index.html'), 'utf8')
+        .replace('HOME_SCREEN_IMAGE', () => named('/sun192-'))
         .replace('ICON', named('/icon-'))
         .replace('STYLE', named('/style-'))
         .replace('SCRIPT', named('/app-'));
