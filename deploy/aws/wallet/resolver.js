@@ -22,6 +22,33 @@ const ROUTES = {
     userChanges: 'GET /api/admin/user-changes',
     payrolls: 'GET /api/admin/payrolls',
     payroll: 'GET /api/admin/payrolls/batch',
+    company: 'GET /api/company',
+    profile: 'GET /api/profile',
+    departments: 'GET /api/departments',
+    userDetails: 'GET /api/admin/user',
+    scim: 'GET /api/admin/scim',
+    posts: 'GET /api/posts',
+    post: 'GET /api/post',
+    recognition: 'GET /api/recognition',
+    reports: 'GET /api/admin/reports',
+    overview: 'GET /api/admin/overview',
+    userHistory: 'GET /api/admin/history',
+    allowance: 'GET /api/allowance',
+    allowanceSchedule: 'GET /api/admin/allowance-schedule',
+    allowanceOverrides: 'GET /api/admin/allowance-overrides',
+    allowancePreview: 'GET /api/admin/allowance-preview',
+    reversal: 'GET /api/admin/reversal',
+    rewards: 'GET /api/rewards',
+    redemptions: 'GET /api/redemptions',
+    paymentRequests: 'GET /api/requests',
+    paymentRequest: 'GET /api/request',
+    allRewards: 'GET /api/admin/rewards',
+    allRedemptions: 'GET /api/admin/redemptions',
+    notifications: 'GET /api/notifications',
+    notificationSettings: 'GET /api/notification-settings',
+    integrations: 'GET /api/admin/integrations',
+    slackManifest: 'GET /api/admin/slack-manifest',
+    webhooks: 'GET /api/admin/webhooks',
     pay: 'POST /api/payments',
     giveBonus: 'POST /api/bonuses',
     unlinkChat: 'POST /api/chat/unlink',
@@ -42,6 +69,32 @@ const ROUTES = {
     payWages: 'POST /api/admin/payroll',
     uploadPayroll: 'POST /api/admin/payrolls/upload',
     confirmPayroll: 'POST /api/admin/payrolls/confirm',
+    changeCompany: 'POST /api/admin/company',
+    changeProfile: 'POST /api/profile',
+    createScimToken: 'POST /api/admin/scim/token',
+    disableScim: 'POST /api/admin/scim/disable',
+    createPost: 'POST /api/posts',
+    react: 'POST /api/posts/react',
+    unreact: 'POST /api/posts/unreact',
+    reportPost: 'POST /api/posts/report',
+    hidePost: 'POST /api/admin/posts/hide',
+    dismissReports: 'POST /api/admin/reports/dismiss',
+    setAllowanceSchedule: 'POST /api/admin/allowance-schedule',
+    setAllowanceOverride: 'POST /api/admin/allowance-overrides',
+    reverse: 'POST /api/admin/reversals',
+    redeem: 'POST /api/redemptions',
+    requestPayment: 'POST /api/requests',
+    payRequest: 'POST /api/requests/pay',
+    cancelRequest: 'POST /api/requests/cancel',
+    saveReward: 'POST /api/admin/rewards',
+    fulfillRedemption: 'POST /api/admin/redemptions/fulfill',
+    refundRedemption: 'POST /api/admin/redemptions/refund',
+    markNotificationsRead: 'POST /api/notifications/read',
+    changeNotificationSettings: 'POST /api/notification-settings',
+    changeIntegrations: 'POST /api/admin/integrations',
+    sendTestEmail: 'POST /api/admin/integrations/test-email',
+    createWebhook: 'POST /api/admin/webhooks',
+    deleteWebhook: 'POST /api/admin/webhooks/delete',
     // Deprecated aliases.
     people: 'GET /api/people',
     deeds: 'GET /api/audit/deeds',
@@ -55,10 +108,11 @@ export function request(ctx) {
     const [method, resourcePath] = ROUTES[ctx.info.fieldName].split(' ');
     const token = ctx.request.headers.authorization;
     const headers = { Authorization: token.startsWith('Bearer ') ? token : `Bearer ${token}` };
+    if (ctx.request.headers['otento-language']) headers['Otento-Language'] = ctx.request.headers['otento-language'];
     const fields = {};
-    for (const name of Object.keys(ctx.args)) {
+    for (const name of Object.keys(ctx.args).filter((one) => ctx.args[one] !== null)) {
         if (name === 'once') headers['Idempotency-Key'] = ctx.args.once;
-        else if (ctx.args[name] !== null) fields[name] = ctx.args[name];
+        else fields[name] = method === 'GET' ? `${ctx.args[name]}` : ctx.args[name];
     }
     if (method === 'GET') return { method, resourcePath, params: { headers, query: fields } };
     headers['Content-Type'] = 'application/json';
