@@ -23,6 +23,7 @@ async function done(...request) {
     return response;
 }
 
+const base64 = (bytes) => Buffer.from(bytes, 'latin1').toString('base64');
 const order = (reward, more = {}) => ({ reward: reward.id, price: reward.price, ...more });
 const redeem = (person, reward, key) => done(person, '/api/redemptions', order(reward), key);
 const pay = (person, { id }, key) => finish(person, '/api/requests/pay', { id }, key);
@@ -47,10 +48,10 @@ await suite('rewards and payment requests', async () => {
     step('administrators keep the catalogue, and users page through the active rewards', async () => {
         await assert.rejects(chidori.post('/api/admin/rewards', { name: 'Car', price: '1' }), { status: 403 });
         for (const body of [{ name: 'Free' }, { name: ' ', price: '1' }, { name: 'Tea', price: '1', stock: '-1' },
-            { name: 'Tea', price: '1', picture: btoa('<svg/>') }, { name: 'x'.repeat(101), price: '1' }]) {
+            { name: 'Tea', price: '1', picture: base64('<svg/>') }, { name: 'x'.repeat(101), price: '1' }]) {
             await assert.rejects(admin.post('/api/admin/rewards', body), { status: 400 }, JSON.stringify(body));
         }
-        const picture = btoa('\x89PNG\r\n\x1a\n');
+        const picture = base64('\x89PNG\r\n\x1a\n');
         const book = await admin.post('/api/admin/rewards', { name: 'Book', price: '30', stock: 5, picture });
         const hidden = await admin.post('/api/admin/rewards', { name: 'Retired', price: '1', active: false });
         const lunch = await offer('Lunch', '12.5');
