@@ -229,6 +229,9 @@ class NodeTask {
         if (!settings_.attest_domain.empty()) {
             line.emplace_back("--attest.deliver");
         }
+        if (settings_.snapshot_bytes != 0) {
+            line.insert(line.end(), {"--snapshot-bytes", std::to_string(settings_.snapshot_bytes)});
+        }
         const auto started = machine::start_attached(line);
         if (started) {
             archiver_ = *started;
@@ -401,6 +404,9 @@ class NodeTask {
         report_.request = request.id;
         report_.problem = recovered ? "" : recovered.error();
         if (recovered) {
+            // Until the node responds again, the old count would look like another lost majority.
+            report_.voter = true;
+            report_.voters = 1;
             report_.phase = Phase::syncing;
             leader_seen_s_ = now_s();
         }
