@@ -2,11 +2,11 @@
 //
 //   node tests/e2e/wallet-treasury.mjs [--postgres] [--users 50000]
 //
-// With --users, a last step imports that many users and reports how long their renewal takes.
+// With --users, the test instead imports that many users and reports how long their renewal takes.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Interface } from 'ethers';
-import { call, parseOptions, until } from './lib.mjs';
+import { call, parseOptions, sleep, until } from './lib.mjs';
 import { step, suite, teardown } from './suite.mjs';
 import { keepSessions, restartAt } from './wallet/clock.mjs';
 import { Wallet } from './wallet/wallet.mjs';
@@ -22,7 +22,7 @@ let wallet, aoi, genki, chidori, daichi, emi, fuyu, hikari, izumi;
 
 const read = async (name, ...args) => Number(await call(wallet.balancer, 'eth_call',
     [{ to: wallet.start.coin.contract, data: COIN.encodeFunctionData(name, args) }, 'latest']));
-const addressOf = async ({ id }) => (await wallet.sql(`SELECT address FROM people WHERE id = '${id}'`))[0][0];
+const addressOf = async ({ id }) => (await aoi.get(`/api/admin/user?person=${id}`)).address;
 const coins = async (name, user) => await read(name, user.address ??= await addressOf(user)) / 100;
 const allowances = (...users) => Promise.all(users.map((user) => coins('bonusAllowance', user)));
 const balances = (...users) => Promise.all(users.map((user) => coins('balanceOf', user)));
@@ -42,15 +42,24 @@ const give = (from, to, amount) => finish(from, '/api/bonuses', { to: to.id, amo
 const reverse = (payments, key, admin = aoi) =>
     finish(admin, '/api/admin/reversals', { transactions: payments.map((one) => one.transaction), reason: 'A mistake' }, key);
 
-/** Waits until the wallet has examined the whole ledger and has set all allowances, and returns the schedule. */
-const settled = () => until('no allowance is pending', async () => {
+async function isCurrent() {
     const status = await aoi.get('/api/status');
-    if (status.behind || status.waiting !== 0 || status.indexedBlock !== status.block) return false;
-    const [[lost]] = await wallet.sql(`SELECT count(*) FROM lost_transactions
-        WHERE examined = 0 AND sender = (SELECT address FROM people WHERE id = 'office')`);
+    return !status.behind && status.waiting === 0 && status.indexedBlock === status.block;
+}
+
+/** Waits until the wallet has set all allowances, and returns the schedule. */
+const settled = () => until('no allowance is pending', async () => {
     const schedule = await aoi.get(SCHEDULE);
-    return lost === '0' && schedule.pending === 0 && schedule;
+    return schedule.pending === 0 && await isCurrent() ? schedule : sleep(100);
 }, 120);
+
+/** Restores the database, and waits until the wallet has examined the transactions that it lost. */
+async function restore(backup) {
+    await wallet.restoreDatabase(backup);
+    await until('the index has caught up', isCurrent);
+    await until('the lost transactions are examined', async () => (await wallet.sql(`SELECT 1 FROM lost_transactions
+        WHERE examined = 0 AND sender = (SELECT address FROM people WHERE id = 'office')`)).length === 0 || sleep(500));
+}
 
 async function join(name) {
     await aoi.post('/api/admin/import', { table: `name,email\n${name},${name}@example.com` });
@@ -116,7 +125,7 @@ function testSchedule() {
     step('users who have something left are reminded three days before the end', async () => {
         await give(daichi, emi, '200');
         await restartAt(wallet, tokyo('2031-01-29T10:00'));
-        await until('the reminder is recorded', async () => (await events('allowance.expiring', chidori)).length > 0);
+        await until('the reminder is recorded', async () => (await events('allowance.expiring', chidori)).length > 0 || sleep(500));
         assert.deepEqual(await events('allowance.expiring', chidori), [['7000', String(tokyo('2031-02-01T00:00'))]]);
         assert.deepEqual(await events('allowance.expiring', daichi), []);
     });
@@ -149,7 +158,7 @@ function testRenewals() {
         const joiner = await join('Riku');
         await settled();
         await finish(aoi, '/api/admin/allowances', { people: [joiner.id], amount: '7' });
-        await wallet.restoreDatabase(backup);
+        await restore(backup);
         await join('Riku');
         assert.equal((await settled()).renewsMs, tokyo('2031-03-01T00:00'));
         assert.deepEqual([await read('period'), ...await allowances(chidori, joiner)], [period + 1, 70, 7]);
@@ -185,8 +194,7 @@ function testReversals() {
         assert.equal((await events('payment.reversed', emi)).length, 2);
         const [back] = await chidori.get('/api/history');
         assert.match((await preview(back)).problem, /itself a reversal/);
-        await wallet.restoreDatabase(backup);
-        await settled();
+        await restore(backup);
         assert.equal((await preview(payments[0])).reversed, true);
         assert.equal((await reverse(payments)).state, 'done');
         await assert.rejects(reverse(payments), { status: 409 });
@@ -255,9 +263,10 @@ function testApprovals() {
 function testLargeRenewal() {
     step(`${options.users} users renew while payments continue`, async (t) => {
         const rows = Array.from({ length: options.users }, (_, i) => `User ${i},user${i}@example.com`);
-        await aoi.post('/api/admin/import', { table: ['name,email', ...rows].join('\n') });
+        while (rows.length > 0) await aoi.post('/api/admin/import', { table: ['name,email', ...rows.splice(0, 5000)].join('\n') });
+        await aoi.post(SCHEDULE, { interval: 'monthly', amount: '130' });
         await settled();
-        await restartAt(wallet, tokyo('2031-06-01T00:00'));
+        await restartAt(wallet, Date.parse('2031-06-01T00:00Z'));
         const began = Date.now();
         const waits = [];
         let schedule;
@@ -282,9 +291,5 @@ await suite('allowances, reversals and leavers', async () => {
         ['Aoi', 'Genki', 'Chidori', 'Daichi', 'Emi', 'Fuyu', 'Hikari', 'Izumi'].map((name) => wallet.person(name)));
     await aoi.post('/api/admin/user', { person: genki.id, role: 'admin' });
     await keepSessions(wallet);
-    testSchedule();
-    testRenewals();
-    testReversals();
-    testApprovals();
-    if (options.users) testLargeRenewal();
+    for (const addSteps of options.users ? [testLargeRenewal] : [testSchedule, testRenewals, testReversals, testApprovals]) addSteps();
 });

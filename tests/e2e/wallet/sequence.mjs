@@ -49,6 +49,8 @@ export class Sequence {
     log = [];
     /** The month that the wallet's clock shows. */
     month = 0;
+    /** True after a restore or a departure, which leave work for the jobs that only the database shows. */
+    hasHiddenWork = true;
 
     constructor(wallet, seed) { Object.assign(this, { wallet, random: new Random(seed) }); }
 
@@ -108,6 +110,7 @@ export class Sequence {
         const fault = this.random.pick(['crash', 'crash', 'restore', 'twice', '', '', '', '']);
         const delay = this.random.below(30);
         if (fault) this.log[this.log.length - 1] += ` (${fault})`;
+        this.hasHiddenWork ||= fault === 'restore';
         if (fault === 'twice') return { ...(await Promise.all([send(), send()]))[1], fault };
         if (fault) {
             const backup = fault === 'restore' && await this.wallet.backUpDatabase();
@@ -181,6 +184,7 @@ export class Sequence {
 
     async restoreDatabase() {
         this.note('the database is restored');
+        this.hasHiddenWork = true;
         await this.wallet.restoreDatabase(this.databaseBackup.path);
         this.model.database = copyDatabase(this.databaseBackup.database);
         await this.logInAgain();
@@ -198,6 +202,7 @@ export class Sequence {
         this.note(`the ledger is restored${crashes ? ', and the wallet is killed' : ''}`);
         await this.wallet.restoreLedger(this.ledgerBackup.path, () => crashes && this.wallet.stop());
         if (crashes) await this.wallet.serve();
+        this.hasHiddenWork = true;
         this.model.ledger = [...this.ledgerBackup.ledger];
         if (this.model.replay() > 0) {
             // The model does not cover a backup in which a payment is done that has failed since.
@@ -215,8 +220,8 @@ export class Sequence {
         };
         return until('nothing is pending', async () => {
             await checkStatus();
-            assert.equal((await admin.get('/api/admin/allowance-schedule')).pending, 0);
-            if ((await this.wallet.sql(OPEN_WORK))[0][0] !== '0') return sleep(200);
+            if (this.hasHiddenWork && (await this.wallet.sql(OPEN_WORK))[0][0] !== '0') return sleep(500);
+            this.hasHiddenWork = false;
             assert.equal((await admin.get('/api/admin/allowance-schedule')).pending, 0);
             await checkStatus();
             return true;

@@ -187,6 +187,7 @@ export async function changeMonth(run) {
     run.note(`the clock shows month ${run.month}${fault && ` (${fault})`}`);
     model.month = Math.max(model.month, run.month);
     const backup = fault === 'restore' && await wallet.backUpDatabase();
+    run.hasHiddenWork = true;
     await restartAt(wallet, middleOf(run.month));
     if (fault) {
         await sleep(delay);
@@ -226,6 +227,7 @@ export async function leaveOrReturn(run) {
         await run.logInAgain();
     } else {
         disabled.add(id);
+        run.hasHiddenWork = true;
         const amount = model.balance(id);
         if (amount > 0) model.attempt({ key: `leaver ${run.log.length}`, kind: 'burn', from: id, amount });
     }
