@@ -22,7 +22,7 @@ let wallet, aoi, genki, chidori, daichi, emi, fuyu, hikari, izumi;
 
 const read = async (name, ...args) => Number(await call(wallet.balancer, 'eth_call',
     [{ to: wallet.start.coin.contract, data: COIN.encodeFunctionData(name, args) }, 'latest']));
-const addressOf = async ({ id }) => (await aoi.get(`/api/admin/user?person=${id}`)).address;
+const addressOf = async ({ id }) => (await aoi.get('/api/admin/users')).find((user) => user.id === id).address;
 const coins = async (name, user) => await read(name, user.address ??= await addressOf(user)) / 100;
 const allowances = (...users) => Promise.all(users.map((user) => coins('bonusAllowance', user)));
 const balances = (...users) => Promise.all(users.map((user) => coins('balanceOf', user)));
