@@ -213,25 +213,23 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         check(refusals.some((one) => /invalid identity provider token/.test(one.what)) && refusals.some((one) => one.by === 'chidori' && /role/.test(one.what)), JSON.stringify(refusals));
     });
 
-    let code;
-    step('the resolver forwards query arguments', async () => {
-        // The emulator omits query arguments, although AppSync is documented to send them. So the resolver is called
-        // directly.
-        code = readFileSync(join(ROOT, 'deploy/aws/wallet/resolver.js'), 'utf8').replace(/^import .*$/m, '');
-        const { request } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-        const asked = request({ info: { fieldName: 'people' }, args: { find: 'Emi' },
-            request: { headers: { authorization: 'Bearer x' } } });
-        check(asked.resourcePath === '/api/people' && asked.params.query.find === 'Emi'
-            && asked.params.headers.Authorization === 'Bearer x', JSON.stringify(asked));
-    });
-
-    step('GraphQL covers every API call except those for browsers, chat, exports and metrics', async () => {
-        const { paths } = await (await fetch(`http://127.0.0.1:${ports[0]}/openapi.json`)).json();
-        const calls = Object.entries(paths)
-            .flatMap(([path, methods]) => Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`));
-        const missing = calls.filter((one) => !code.includes(`'${one}'`));
-        check(missing.every((one) => /login|logout|live|(history|events|batch)\.csv|proofs|metrics|tokens|POST \/api\/chat$/.test(one)),
-            `GraphQL has every call: ${missing}`);
+    // The emulator omits query arguments, although AppSync is documented to send them. wallet-graphql.mjs tests those,
+    // and that GraphQL covers the HTTP API.
+    step('posts, profiles, allowances, rewards and notifications work through AppSync', async () => {
+        const { saveReward: reward } = await office.ask('mutation { saveReward(name: "Tea", price: "1", active: true) { id stock } }');
+        const redeemed = await chidori.settle(
+            'mutation($id: String!) { redeem(once: "tea", reward: $id, price: "1") { state status } }', { id: reward.id });
+        check(reward.stock === null && redeemed.status === 'open', JSON.stringify([reward, redeemed]));
+        await office.settle('mutation($to: String!) { grantAllowances(once: "a", people: [$to], amount: "5") { state } }', { to });
+        await daichi.ask('mutation { changeProfile(reading: "だいち") { reading } }');
+        await daichi.settle('mutation($to: String!) { createPost(once: "p", to: [$to], amount: "1", message: "Thanks") { state } }',
+            { to: me.person.id });
+        const home = await until('the recipient is notified', async () => {
+            const data = await chidori.ask(
+                '{ posts { items { from { reading } } } allowance { interval } notifications { items { type } } company { timeZone } }');
+            return data.notifications.items.some(({ type }) => type === 'bonus.received') && data;
+        });
+        check(home.posts.items[0].from.reading === 'だいち' && home.allowance.interval === 'off', JSON.stringify(home));
     });
 
     step('a new stack uses the keys and users of a deleted one, and its status function reads the backlog', async () => {
