@@ -108,7 +108,9 @@ const SCENARIOS = {
         step('the cluster shrinks to three nodes', () => operations.scale(3));
     },
 
-    sizes({ operations }) {
+    sizes({ account, operations }) {
+        // The emulator's S3 needs minutes to serve every small block file to seven tasks that rebuild their history at once.
+        delete account.ecs.env.OTENTO_SNAPSHOT_BYTES;
         step('the first deployment', () => operations.create());
         for (const nodes of [1, 2]) {
             step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
