@@ -39,7 +39,7 @@ async function deploy(stack = 'coin', parameters = {}) {
         { Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, Image: 'otento-wallet',
         Ledger: 'http://ledger.example:8545', Domain: 'coin.example',
             Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: `company-${stack}`,
-            LoginSecurity: 'strict', ProtectDatabase: 'false', ...parameters });
+            ProtectDatabase: 'false', ...parameters });
 }
 
 await suite("the wallet's AWS deployment on an emulator", async () => {

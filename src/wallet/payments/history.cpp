@@ -22,8 +22,9 @@ constexpr std::string_view SELECT_PAGE = R"(
 
 /// Adds names, messages and posts to the entries of one or more pages.
 constexpr std::string_view SELECT_ENTRIES = R"(
-    SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount, e.category, p.note,
-           e.at_ms, e.receiver, s.id, r.id, p.id, e.tx, s.picture, r.picture,
+    SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount,
+           CASE WHEN p.category IN ('reward', 'reversal') THEN p.category ELSE e.category END,
+           p.note, e.at_ms, e.receiver, s.id, r.id, p.id, e.tx, s.picture, r.picture,
            s.email, s.email_trusted, r.email, r.email_trusted, l.post, m.outcome, v.state
     FROM (SELECT * FROM ({}) pages ORDER BY block DESC, position DESC LIMIT $5) e
     LEFT JOIN people s ON s.address = e.sender

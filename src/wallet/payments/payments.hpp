@@ -35,8 +35,8 @@ struct PaymentRequest {
     std::string note{};      ///< The message to the recipient, up to 280 characters.
     /// The idempotency key. Repeating a request with the same key returns the original payment.
     std::string idempotency_key{};
-    /// If true, all administrators share the idempotency key: when another one repeats the request,
-    /// they get the original payment. Only for operations that the treasury key signs. Shared
+    /// If true, all callers share the idempotency key, so the payment's reference does not depend
+    /// on the caller. An administrator who repeats a treasury operation gets the original. Shared
     /// keys that differ only in a final "#N" are attempts at one payment, and at most one succeeds.
     bool shared_by_admins = false;
 };
