@@ -1,5 +1,5 @@
 // Plays a month in the wallet's pages, once for each width and language, and runs axe-core on every page on the way.
-// The months share one wallet and its renewal. --sizes and --languages select fewer of them, as in --languages ja.
+// The months share one wallet and its renewal. --months selects fewer of them, as in --months phone-ja,desktop-en.
 import assert from 'node:assert/strict';
 import { parseOptions, until } from '../e2e/lib.mjs';
 import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
@@ -7,18 +7,18 @@ import { keepSessions, restartAt } from '../e2e/wallet/clock.mjs';
 import { logInAs, Wallet } from '../e2e/wallet/wallet.mjs';
 import { importSource, launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
-const options = parseOptions({ sizes: 'phone,desktop', languages: 'en,ja', 'served-by': '' });
+const options = parseOptions({ months: 'phone-en,phone-ja,desktop-en,desktop-ja', 'served-by': '' });
 const ADMIN_TEXTS = { ...await importSource('admin/text/en.ts'), ...await importSource('admin/text/ja.ts') };
 const TAPS_MAX = 3;
 const DAY_MS = 86_400_000;
-/** For each month, the joiner's name and the colleague who welcomes them. Each width and language gets both themes. */
+/** For each month, the joiner's name and the colleague who welcomes them. Each width gets both themes. */
 const MONTHS = [
-    { size: 'phone', language: 'en', scheme: 'light', name: 'Noah Fischer', buddyName: 'Chidori' },
-    { size: 'phone', language: 'ja', scheme: 'dark', name: '若葉 光太', buddyName: 'Daichi' },
+    { size: 'phone', language: 'en', scheme: 'dark', name: 'Noah Fischer', buddyName: 'Chidori' },
+    { size: 'phone', language: 'ja', scheme: 'light', name: '若葉 光太', buddyName: 'Daichi' },
     { size: 'desktop', language: 'en', scheme: 'dark', name: 'Maya Singh', buddyName: 'Fuyu' },
     { size: 'desktop', language: 'ja', scheme: 'light', name: '青空 千夏', buddyName: 'Genki' },
-].filter(({ size, language }) => options.sizes.split(',').includes(size) && options.languages.split(',').includes(language));
-assert.ok(MONTHS.length > 0, 'the sizes are phone and desktop, and the languages are en and ja');
+].filter(({ size, language }) => options.months.split(',').includes(`${size}-${language}`));
+assert.equal(MONTHS.length, options.months.split(',').length, 'a month is phone-en, phone-ja, desktop-en or desktop-ja');
 
 let wallet, pages, browser, admin, emi, scimToken;
 
