@@ -97,7 +97,7 @@
         flex-direction: column;
         width: min(100%, 33rem);
         max-height: 100%;
-        border: 1px solid var(--border);
+        border: 1px solid light-dark(var(--border), var(--border-strong));
         border-radius: var(--radius-lg);
         background: var(--surface);
         box-shadow: var(--shadow-lg);

@@ -32,7 +32,6 @@
     <Card>
         <Loaded {resource} rows={1}>
             {#snippet children({ receivedCount, receivedAmount, givenCount, values })}
-                {const most = $derived(Math.max(1, ...values.map(({ count }) => count)))}
                 <dl class="totals">
                     <div>
                         <dt>{t('profile.received')}</dt>
@@ -53,7 +52,9 @@
                         {#each values.toSorted((one, other) => other.count - one.count) as { value, count } (value)}
                             <li>
                                 <span>{value ? valueName(value) : t('profile.noValue')}</span>
-                                <span class="bar"><span style:width="{(count / most) * 100}%"></span></span>
+                                <span class="bar">
+                                    <span style:width="{(count / Math.max(count, receivedCount)) * 100}%"></span>
+                                </span>
                                 <strong class="number">{formatNumber(count)}</strong>
                             </li>
                         {/each}
