@@ -59,9 +59,7 @@ export function formatAgo(ms: number, nowMs: number) {
             : elapsed < DAY_MS
               ? (['hour', HOUR_MS] as const)
               : (['day', DAY_MS] as const);
-    // In Japanese, only the narrow style has no space after the number.
-    const style = language() === 'ja' ? 'narrow' : 'long';
-    return formatter(Intl.RelativeTimeFormat, { style }).format(-Math.floor(elapsed / length), unit);
+    return formatter(Intl.RelativeTimeFormat, { style: 'narrow' }).format(-Math.floor(elapsed / length), unit);
 }
 
 /** Returns the name of a company value. A value that the company has removed keeps its ID as its name. */
