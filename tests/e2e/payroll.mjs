@@ -94,6 +94,8 @@ await suite('payroll batches', async () => {
             rmSync(folder, { recursive: true });
             cpSync(backup, folder, { recursive: true });
             await wallet.serve();
+            // A line that is confirmed earlier takes over its lost payment, which the next step needs to stay lost.
+            await until('the wallet has read the ledger', async () => !(await aoi.get('/api/status')).behind);
             await confirm(genki, await upload(genki, 'July', wages(['lee@example.com,5', 'kim@example.com,21', 'jo@example.com,10'])));
             const batch = await finished('July');
             assert.deepEqual(batch.lines.map(({ state, paid, conflict }) => `${state} ${paid} ${conflict}`),
