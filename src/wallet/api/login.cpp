@@ -76,11 +76,11 @@ payments::Outcome<net::HttpResponse> start_session(Context& context, sql::Databa
 
 /// Logs a rejected login and returns the response for it.
 net::HttpResponse reject_login(Context& context, payments::RejectionReason reason,
-                               std::string text) {
+                               const std::string& text) {
     if (const auto lease = context.database_pool.acquire()) {
         report_rejection(context, **lease, reason);
     }
-    return plain_text(403, std::move(text));
+    return plain_text(403, text);
 }
 
 net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
