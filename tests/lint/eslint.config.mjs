@@ -7,7 +7,7 @@ export default [
         languageOptions: {
             ecmaVersion: 2024,
             globals: Object.fromEntries(['AbortController', 'AbortSignal', 'Buffer', 'clearInterval', 'clearTimeout', 'console', 'fetch', 'performance',
-                'process', 'setInterval', 'setTimeout', 'URL', 'URLSearchParams'].map((name) => [name, 'readonly'])),
+                'process', 'setInterval', 'setTimeout', 'structuredClone', 'URL', 'URLSearchParams'].map((name) => [name, 'readonly'])),
         },
         rules: {
             'consistent-return': 'error',
@@ -21,6 +21,10 @@ export default [
             'prefer-const': 'error',
             'require-atomic-updates': 'off',
         },
+    },
+    {
+        files: ['web/wallet/src/install/service-worker.js'],
+        languageOptions: { globals: { caches: 'readonly', Request: 'readonly', self: 'readonly' } },
     },
     {
         // Truffle defines these globals.

@@ -55,7 +55,7 @@ try {
         const [times, before] = [[], walletCpuMs()];
         for (let i = 0; i < REQUESTS; i++) {
             const began = performance.now();
-            await user.get(path);
+            await /** @type {typeof admin} */ (user).get(path);
             times.push(performance.now() - began);
         }
         console.log(`${`${path} for ${name}`.padEnd(70)} ${((walletCpuMs() - before) / REQUESTS).toFixed(1)} ms of processor time, p50 ${percentile(times, 50).toFixed(1)} ms`);

@@ -10,6 +10,8 @@ import { check, freePorts, run, removeFolder, until } from '../lib.mjs';
 import { Emulator } from '../aws/emulator.mjs';
 
 class Person {
+    id;
+
     constructor(url, { id, name }, cookie) { Object.assign(this, { url, id, name, cookie }); }
 
     async #ask(path, init = {}) {
