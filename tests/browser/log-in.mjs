@@ -6,7 +6,7 @@ import Provider from 'oidc-provider';
 import { check, freePorts, parseOptions } from '../e2e/lib.mjs';
 import { step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
-import { launch, open } from './browser.mjs';
+import { launch, WalletWindow } from './wallet-window.mjs';
 
 const PEOPLE = { hanako: { name: '山田 花子', email: 'hanako@example.com', groups: ['office'] },
     taro: { name: 'Taro', email: 'taro@example.com', groups: [] } };
@@ -28,8 +28,7 @@ await new Promise((done) => { server.listen(port, '127.0.0.1', done); });
 const browser = await launch();
 
 async function logIn(login, route = '') {
-    const window = await open(browser, `${wallet.url}/${route}`);
-    window.context.setDefaultTimeout(60_000);
+    const window = await WalletWindow.open(browser, `${wallet.url}/${route}`);
     await window.page.getByRole('link', { name: 'Log in' }).click();
     await window.page.getByRole('textbox', { name: /login/i }).fill(login);
     await window.page.getByPlaceholder(/password/i).fill('any');

@@ -9,6 +9,7 @@ import { launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ out: join(ROOT, 'docs/pictures'), all: '', language: 'en', 'served-by': '' });
 const BYTES_MAX = 150_000;
+const DESKTOP_CLIP = { x: 0, y: 0, width: 1280, height: 816 };
 const USER = 'Chidori';
 
 /** For each view, the route and the steps that lead to it. */
@@ -114,7 +115,7 @@ await suite("the screenshots of the wallet's pages", async () => {
             for (const [name, view] of options.all ? [] : MANUAL.filter((picture) => picture[2] === size)) {
                 const path = join(options.out, `${name}.png`);
                 await show(window, view);
-                await window.page.screenshot({ path });
+                await window.page.screenshot({ path, clip: size === 'desktop' ? DESKTOP_CLIP : undefined });
                 check(statSync(path).size <= BYTES_MAX, `${name}.png has at most ${BYTES_MAX} bytes`);
             }
             check(window.problems.length === 0, window.problems.join('\n'));

@@ -7,8 +7,9 @@ import { standalone } from '../../web/bundle.mjs';
 import { call, parseOptions, until } from '../e2e/lib.mjs';
 import { step, suite, teardown } from '../e2e/suite.mjs';
 import { Wallet } from '../e2e/wallet/wallet.mjs';
-import { dragged, inspect, launch, open } from './browser.mjs';
+import { dragged, inspect, open } from './browser.mjs';
 import { publisherOf } from './publisher.mjs';
+import { launch, WalletWindow } from './wallet-window.mjs';
 
 const wallet = await Wallet.start({ ...parseOptions({}), fileKeys: true });
 const BALANCE = '/api/proofs/balance';
@@ -74,9 +75,9 @@ await suite("the wallet's proofs", async () => {
         try {
             writeFileSync(join(wallet.dir, 'verifier.html'), await standalone('verifier'));
             const verifier = await open(browser, pathToFileURL(join(wallet.dir, 'verifier.html')).href);
-            const window = await open(browser, `${wallet.url}/`, { size: 'phone' });
+            const window = await WalletWindow.open(browser, `${wallet.url}/`, { size: 'phone' });
             const { page } = window;
-            for (const { context } of [verifier, window]) context.setDefaultTimeout(60_000);
+            verifier.context.setDefaultTimeout(60_000);
             const proofButton = (message) => page.getByRole('listitem').filter({ hasText: message }).getByRole('button', { name: 'Proof' });
             const verify = async (button, amount) => {
                 const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
@@ -93,7 +94,7 @@ await suite("the wallet's proofs", async () => {
             await proofButton('coffee').click();
             await page.getByRole('alert').getByText('have not signed this block yet').waitFor();
             await inspect(window, 'history with proofs');
-            assert.deepEqual([...window.problems, ...verifier.problems].filter((text) => !/status of 40[39]/.test(text)), []);
+            assert.deepEqual([...window.problems, ...verifier.problems], []);
         } finally {
             await browser.close();
         }
