@@ -18,13 +18,15 @@
     let closed = $state(untrack(() => candidates.slice(0, 1)));
     let kept = $state(untrack(() => candidates.slice(1, 2)));
 
+    const addressOf = ({ email }: User) => email.normalize('NFKC').trim().toLowerCase();
+
     async function plan(): Promise<Plan> {
         const [[duplicate], [into]] = [closed, kept];
         if (!duplicate || !into || duplicate.id === into.id) {
             throw new Error(t('merge.chooseTwo'));
         }
         const { balance } = await get<Account>('/api/admin/user', { person: duplicate.id });
-        const mayBeProven = duplicate.emailVerified && into.emailVerified;
+        const mayBeProven = duplicate.emailVerified && into.emailVerified && addressOf(duplicate) === addressOf(into);
         return {
             summary: t('merge.summary'),
             facts: [
