@@ -218,7 +218,21 @@ await suite("the wallet's pages in a browser", async () => {
         await desk.page.getByText('Paid', { exact: true }).waitFor();
     });
 
-    step("the theme is kept, and any company color stays readable", async () => {
+    step('a user declines a request from its notification, and marks the others as read', async () => {
+        const { id } = await emi.post('/api/requests', { amount: '9', note: 'flowers', payer: daichi.id });
+        await phone.go('notifications');
+        await phone.page.getByRole('link', { name: 'flowers' }).click();
+        await phone.find('button', 'request.decline').click();
+        await phone.find('button', 'request.decline', {}, phone.dialog).click();
+        await phone.see(phone.t('request.canceled'));
+        assert.equal((await emi.get(`/api/request?id=${id}`)).status, 'canceled');
+        await phone.go('notifications');
+        await phone.find('button', 'notifications.readAll').click();
+        await phone.page.locator('.unread').waitFor({ state: 'detached' });
+        assert.equal((await daichi.get('/api/notifications')).unread, 0);
+    });
+
+    step('the theme is kept, and any company color stays readable', async () => {
         const { accentColors } = await importSource('lib/color.ts');
         assert.equal(accentColors('#1d4ed8', 'light').accent, '#1d4ed8', 'a readable color is not changed');
         for (const [color, theme] of [['#ffff00', 'light'], ['#000000', 'dark']]) {
