@@ -23,6 +23,7 @@ async function done(...request) {
     return response;
 }
 
+const base64 = (bytes) => Buffer.from(bytes, 'latin1').toString('base64');
 const order = (reward, more = {}) => ({ reward: reward.id, price: reward.price, ...more });
 const redeem = (person, reward, key) => done(person, '/api/redemptions', order(reward), key);
 const pay = (person, { id }, key) => finish(person, '/api/requests/pay', { id }, key);
@@ -47,10 +48,10 @@ await suite('rewards and payment requests', async () => {
     step('administrators keep the catalogue, and users page through the active rewards', async () => {
         await assert.rejects(chidori.post('/api/admin/rewards', { name: 'Car', price: '1' }), { status: 403 });
         for (const body of [{ name: 'Free' }, { name: ' ', price: '1' }, { name: 'Tea', price: '1', stock: '-1' },
-            { name: 'Tea', price: '1', picture: btoa('<svg/>') }, { name: 'x'.repeat(101), price: '1' }]) {
+            { name: 'Tea', price: '1', picture: base64('<svg/>') }, { name: 'x'.repeat(101), price: '1' }]) {
             await assert.rejects(admin.post('/api/admin/rewards', body), { status: 400 }, JSON.stringify(body));
         }
-        const picture = btoa('\x89PNG\r\n\x1a\n');
+        const picture = base64('\x89PNG\r\n\x1a\n');
         const book = await admin.post('/api/admin/rewards', { name: 'Book', price: '30', stock: 5, picture });
         const hidden = await admin.post('/api/admin/rewards', { name: 'Retired', price: '1', active: false });
         const lunch = await offer('Lunch', '12.5');
@@ -121,7 +122,7 @@ await suite('rewards and payment requests', async () => {
         assert.match((await lines('2020-02'))[1], /^2020-02-01 00:00:00,redemption,Chidori.*,'=Ristretto,5\.00,,refunded,.*,'@large,/);
         const [headings, line] = await lines('2020-03&language=ja');
         assert.match(headings, /^日時,区分,氏名/);
-        assert.match(line, /^2020-03-05 09:00:00,払い戻し,.*,,5\.00,払い戻し済み,2020-02-01 00:00:00,.*Out of beans/);
+        assert.match(line, /^2020-03-05 09:00:00,返金,.*,,5\.00,返金済み,2020-02-01 00:00:00,.*Out of beans/);
         for (const month of ['2020-13', '2020-1', '2020-01%0d']) await assert.rejects(lines(month), { status: 400 });
     });
 
