@@ -281,6 +281,9 @@ TEST_F(ApiTest, reads_fields_strictly) {
     EXPECT_EQ(field(set_active("null"), "active"), "true");
     EXPECT_EQ(field(set_active("false"), "active"), "false");
     EXPECT_EQ(field(set_active(R"("true")"), "active"), "true");
+    // Disabling the user has ended their session.
+    EXPECT_EQ(error_of(send(user, "/api/users")), "403 AUTHENTICATION_REQUIRED");
+    user = log_in("Emi", payments::Role::user);
     for (const char* body :
          {R"({"name":null,"scopes":["read"]})", R"({"name":"a","scopes":[null]})",
           R"({"name":"\u0000","scopes":["read"]})",

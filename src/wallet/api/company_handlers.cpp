@@ -115,14 +115,14 @@ HandlerResult get_image(Request& request) {
 }  // namespace
 
 void add_company_routes(std::vector<Route>& out) {
-    out.push_back(
-        {.method = "GET",
-         .path = "/api/company",
-         .access = Access::anonymous,
-         .description = "Get the company's settings",
-         .response_description = "The coin's name, logo and color, the company's values, time zone "
-                                 "and default language, and what happens to a leaver's coins.",
-         .handler = get_company});
+    out.push_back({.method = "GET",
+                   .path = "/api/company",
+                   .access = Access::anonymous,
+                   .description = "Get the company's settings",
+                   .response_description =
+                       "The coin's name, logo and color, the company's values, time zone "
+                       "and default language, and what happens to a leaver's coins.",
+                   .handler = get_company});
     out.push_back(
         {.method = "POST",
          .path = "/api/admin/company",

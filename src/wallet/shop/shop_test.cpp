@@ -150,8 +150,8 @@ TEST_F(ShopTest, ignores_a_lost_transaction_that_has_only_the_reference_of_a_req
         *database, signer, coin, jo,
         {.users = {kim.id}, .amount = uint256(1), .idempotency_key = "other"}, uint256(100)));
     ASSERT_TRUE(
-        database->run("INSERT INTO lost_transactions SELECT reference, $1, raw, 1, 0 FROM "
-                      "payment_requests, payments",
+        database->run("INSERT INTO lost_transactions(ref, sender, raw, block, log_index) "
+                      "SELECT reference, $1, raw, 1, 0 FROM payment_requests, payments",
                       {to_hex0x(jo.address)}));
     EXPECT_EQ(read_request(services(), aoi, id)->status, RequestStatus::open);
 }
