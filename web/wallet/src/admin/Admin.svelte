@@ -60,7 +60,7 @@
     });
 </script>
 
-{#if isAdmin}<NavTabs label={t('nav.label')} {links} />{/if}
+{#if isAdmin}<div class="pages"><NavTabs label={t('nav.label')} {links} /></div>{/if}
 {#key item}
     {#if page === 'overview'}<Overview {waiting} />
     {:else if page === 'users' && item}<UserPage id={item} />
@@ -77,3 +77,17 @@
 {#each question.open ? [question.open] : [] as { title, plan } (plan)}
     <PlanDialog {title} {plan} onclose={() => (question.open = null)} />
 {/each}
+
+<style>
+    /* The links fade out at the screen's edges, which shows that they scroll. */
+    @media (max-width: 56rem) {
+        .pages {
+            margin-inline: calc(-1 * var(--space-4));
+            mask-image: linear-gradient(to right, transparent, black 1rem, black calc(100% - 1rem), transparent);
+        }
+        .pages > :global(.tabs) {
+            gap: 0;
+            padding-inline: var(--space-2);
+        }
+    }
+</style>

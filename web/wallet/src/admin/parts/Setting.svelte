@@ -15,6 +15,6 @@
 
 <style>
     div {
-        flex: 1 1 18rem;
+        flex: 1 1 auto;
     }
 </style>
