@@ -19,7 +19,7 @@ export async function createDemoCompany(wallet) {
 }
 
 /** Opens the wallet in a new window with the session of `user`. The result's `go` opens a route. */
-export async function openAs(browser, url, user, { size, language = 'en', route = 'home' } = {}) {
+export async function openAs(browser, url, user, { size = 'desktop', language = 'en', route = 'home' } = {}) {
     const { origin, hostname } = new URL(url);
     const [name, value] = user.cookie.split('=');
     const storageState = {

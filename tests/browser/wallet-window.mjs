@@ -32,6 +32,10 @@ export async function pagesOf(url, servedBy) {
 }
 
 export class WalletWindow {
+    page;
+    size;
+    language;
+    scheme;
     /** Console errors, requests to other hosts, accessibility violations and horizontal overflow. */
     problems = [];
 

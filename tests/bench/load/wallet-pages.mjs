@@ -30,7 +30,7 @@ async function addUsers(admin) {
 
 /** Runs in the page before its scripts. It records when the page became usable, and its slowest request until then. */
 function recordUsable() {
-    const { document, MutationObserver, requestAnimationFrame } = globalThis;
+    const { document, MutationObserver, requestAnimationFrame } = /** @type {any} */ (globalThis);
     const isUsable = () => document.querySelector('h1') && !document.querySelector('[aria-busy=true]');
     new MutationObserver(() => requestAnimationFrame(() => {
         if (!isUsable()) {
@@ -65,11 +65,11 @@ try {
     const [post] = (await employee.get('/api/posts')).items;
     const request = await admin.post('/api/requests', { amount: '5', note: 'Lunch' });
     console.log(`${options.people} users are ready`);
-    for (const [user, routes] of [
+    for (const [user, routes] of /** @type {[object, string[]][]} */ ([
         [employee, ['home', `post/${post.id}`, 'people', `people/${admin.id}`, 'history', 'rewards', 'pay', `pay/${request.id}`,
             'notifications', 'profile', 'status']],
         [admin, [...ADMIN_ROUTES, 'admin/users?find=employee+4999', `admin/users/${employee.id}`, 'admin/payroll?batch=Everyone']],
-    ]) {
+    ])) {
         const window = await openAs(browser, pages.url, user, { route: routes[0] });
         await window.context.addInitScript(recordUsable);
         for (const route of routes) await measure(window, route);
