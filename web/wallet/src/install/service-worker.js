@@ -1,5 +1,6 @@
 // Lets the installed app start without a connection, so that it can say so and reconnect. It stores only the page and
 // the files that start it, never a response of the API. web/bundle.mjs defines START_FILES.
+/* global START_FILES */
 
 /** The file names contain content hashes, so each version has its own cache. */
 const CACHE = START_FILES.join();
