@@ -6,6 +6,7 @@
 #include <common/crypto/keccak.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/contract_calls.hpp>
+#include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
 #include <wallet/payments/user_text.hpp>
 
@@ -19,7 +20,6 @@ namespace otento::payments {
 namespace {
 
 constexpr size_t NOTE_CHARACTERS_MAX = 280;
-constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
 /// The most payments of one user that may be pending. A node holds as many behind a nonce gap.
 constexpr size_t PENDING_PER_USER_MAX = 1'000;
 /// The most treasury operations in one request to the signer.
@@ -44,11 +44,7 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
     if (requires_admin(request.kind) && caller.role != Role::admin) {
         return Err(Error(PERMISSION_DENIED, "this operation requires the admin role"));
     }
-    if (request.idempotency_key.empty() ||
-        request.idempotency_key.size() > IDEMPOTENCY_KEY_BYTES_MAX) {
-        return Err(Error(IDEMPOTENCY_KEY_REQUIRED,
-                         "this request needs an Idempotency-Key header of 1 to 100 bytes"));
-    }
+    TRY_VOID(check_idempotency_key_size(request.idempotency_key));
     if (character_count(request.note) > NOTE_CHARACTERS_MAX) {
         return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
                                                       NOTE_CHARACTERS_MAX)));

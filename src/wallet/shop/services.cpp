@@ -3,6 +3,7 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
 #include <wallet/payments/user_text.hpp>
 
@@ -13,7 +14,6 @@
 namespace otento::shop {
 namespace {
 
-constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
 constexpr size_t ID_BYTES = 16;
 
 }  // namespace
@@ -28,9 +28,9 @@ std::string derive_id(const payments::Coin& coin, std::initializer_list<std::str
 }
 
 Outcome<void> check_idempotency_key(std::string_view key) {
-    if (key.empty() || key.size() > IDEMPOTENCY_KEY_BYTES_MAX || !payments::is_storable_text(key)) {
-        return Err(Error(payments::IDEMPOTENCY_KEY_REQUIRED,
-                         "this request needs an Idempotency-Key header of 1 to 100 bytes"));
+    TRY_VOID(payments::check_idempotency_key_size(key));
+    if (!payments::is_storable_text(key)) {
+        return Err(payments::idempotency_key_error());
     }
     return {};
 }

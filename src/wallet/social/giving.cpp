@@ -6,6 +6,7 @@
 #include <wallet/payments/company.hpp>
 #include <wallet/payments/events.hpp>
 #include <wallet/payments/history.hpp>
+#include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
 #include <wallet/payments/user_text.hpp>
 #include <wallet/social/error_codes.hpp>
@@ -22,8 +23,6 @@ namespace {
 
 using payments::INVALID_REQUEST;
 using payments::Payment;
-
-constexpr size_t REQUEST_KEY_BYTES_MAX = 100;
 
 /// Returns the first 128 bits of the hash of several texts. Payments' references depend on it, so
 /// its input format must not change.
@@ -47,10 +46,7 @@ Outcome<Gift> create_once(const Giver& giver, const std::vector<std::string>& fi
     constexpr std::string_view SELECT = R"(
         SELECT r.hash, r.post, l.payment FROM post_requests r
         LEFT JOIN post_payments l ON l.request = r.id WHERE r.id = $1)";
-    if (giver.idempotency_key.empty() || giver.idempotency_key.size() > REQUEST_KEY_BYTES_MAX) {
-        return Err(Error(payments::IDEMPOTENCY_KEY_REQUIRED,
-                         "this request needs an Idempotency-Key header of 1 to 100 bytes"));
-    }
+    TRY_VOID(payments::check_idempotency_key_size(giver.idempotency_key));
     sql::Database& database = giver.database;
     return sql::transact(database, [&]() -> Outcome<Gift> {
         TRY_VOID(payments::lock_accounts(database, {&giver.user.id, 1}));
