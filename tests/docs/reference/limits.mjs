@@ -66,7 +66,7 @@ const SECTIONS = {
     ],
     'Wallet': [
         ["Characters in a payment's message", 'wallet/payments/payment_creation.cpp', 'NOTE_CHARACTERS_MAX'],
-        ['Idempotency key', 'wallet/payments/payment_creation.cpp', 'IDEMPOTENCY_KEY_BYTES_MAX', 'bytes'],
+        ['Idempotency key', 'wallet/payments/idempotency_key.hpp', 'IDEMPOTENCY_KEY_BYTES_MAX', 'bytes'],
         ['Entries in an export of the history', 'wallet/api/history_handlers.cpp', 'EXPORTED_MAX'],
         ['Users in one page of a list', 'wallet/api/user_handlers.cpp', 'USER_PAGE_MAX'],
         ["Body of a user's request", 'wallet/api/dispatch.cpp', 'USER_BODY_BYTES_MAX', 'bytes'],
