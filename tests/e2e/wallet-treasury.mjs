@@ -258,6 +258,23 @@ function testApprovals() {
         assert.equal((await approve(genki, proposal)).state, 'done');
         assert.deepEqual(await balances(izumi), [0]);
     });
+
+    step("joiners' allowances count against the limit, and above it wait for two administrators", async () => {
+        const first = await join('Sora');
+        await settled();
+        assert.deepEqual([await allowances(first), (await genki.get('/api/admin/usage')).used], [[130], '1130.00']);
+        await aoi.post('/api/admin/import', { table: 'name,email,department\nTaro,taro@example.com,Empty\nUme,ume@example.com,Empty' });
+        const proposal = await until('the raise is proposed', async () => (await proposals())[0]);
+        assert.deepEqual([proposal.kind, proposal.total, proposal.people], ['raise', '2402.00', 2]);
+        assert.match((await aoi.get('/api/admin/proposals?language=ja'))[0].description, /異動.*Taro/);
+        const [taro] = await aoi.get('/api/admin/users?find=Taro');
+        assert.equal((await approve(aoi, proposal)).state, 'proposed');
+        await settled();
+        assert.deepEqual(await allowances(taro), [0]);
+        assert.equal((await approve(genki, proposal)).state, 'done');
+        await settled();
+        assert.deepEqual([await allowances(taro), await proposals()], [[1201], []]);
+    });
 }
 
 function testLargeRenewal() {

@@ -121,31 +121,33 @@ void add_approval_routes(std::vector<Route>& out) {
                        "The limit, the sum that you have used in the last 24 hours, and what "
                        "remains. The fields 'limit' and 'remaining' are empty if no limit is set.",
                    .handler = get_approval_limit});
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/proposals",
-                   .access = Access::admin,
-                   .description = "List the proposals that await a second administrator",
-                   .response_description =
-                       "The proposals that await approval, oldest first. The kind is "
-                       "mint, burn, grant, payroll, limit, schedule, reversal or leaver. The field "
-                       "'note' is the "
-                       "message of a mint or burn, the reason for a reversal, or the name of a "
-                       "payroll batch. "
-                       "The field 'description' says what an approval does.",
-                   .handler = get_proposals});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/approve",
-                   .access = Access::admin,
-                   .description = "Approve and carry out another administrator's proposal",
-                   .fields = {{"id", "The proposal's ID"}},
-                   .response_description =
-                       "If the approved proposal is a mint, burn or allowance, the response is the "
-                       "payment that carries it out. For a payroll, it is the batch. If it is a "
-                       "change of the approval limit or the allowance schedule, the response "
-                       "contains only the state 'done'. "
-                       "The burn of a leaver's coins becomes your own proposal if it exceeds your "
-                       "approval limit.",
-                   .handler = post_approval});
+    out.push_back(
+        {.method = "GET",
+         .path = "/api/admin/proposals",
+         .access = Access::admin,
+         .description = "List the proposals that await a second administrator",
+         .response_description =
+             "The proposals that await approval, oldest first. The kind is "
+             "mint, burn, grant, payroll, limit, schedule, raise, reversal or leaver. The field "
+             "'note' is the "
+             "message of a mint or burn, the reason for a reversal, or the name of a "
+             "payroll batch. "
+             "The field 'description' says what an approval does.",
+         .handler = get_proposals});
+    out.push_back(
+        {.method = "POST",
+         .path = "/api/admin/approve",
+         .access = Access::admin,
+         .description = "Approve and carry out another administrator's proposal",
+         .fields = {{"id", "The proposal's ID"}},
+         .response_description =
+             "If the approved proposal is a mint, burn or allowance, the response is the "
+             "payment that carries it out. For a payroll, it is the batch. If it is a "
+             "change of the approval limit or the allowance schedule, or a raise, the response "
+             "contains only the state 'done'. "
+             "A proposal of the kind leaver or raise becomes your own if it exceeds your "
+             "approval limit.",
+         .handler = post_approval});
     out.push_back({.method = "POST",
                    .path = "/api/admin/withdraw",
                    .access = Access::admin,

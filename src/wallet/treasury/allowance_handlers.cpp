@@ -6,6 +6,7 @@
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/user_text.hpp>
 #include <wallet/treasury/grants.hpp>
+#include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
 
 #include <algorithm>
@@ -178,6 +179,10 @@ Outcome<Submission> carry_out_schedule(Request& request, const payments::AuditRe
     return approve_schedule_change(request.admin_context(), record);
 }
 
+Outcome<Submission> carry_out_raises(Request& request, const payments::AuditRecord& record) {
+    return approve_raises(request.admin_context(), record);
+}
+
 HandlerResult respond_to_schedule_approval(Request& request, const Submission& submission) {
     request.context.wake_jobs();
     return api::respond_to_submission(request, submission);
@@ -188,6 +193,9 @@ HandlerResult respond_to_schedule_approval(Request& request, const Submission& s
 void add_allowance_handlers(api::Feature& out) {
     out.proposal_kinds.push_back({.name = SCHEDULE_ACTION,
                                   .carry_out = carry_out_schedule,
+                                  .respond = respond_to_schedule_approval});
+    out.proposal_kinds.push_back({.name = RAISE_ACTION,
+                                  .carry_out = carry_out_raises,
                                   .respond = respond_to_schedule_approval});
     out.routes.push_back(
         {.method = "GET",

@@ -14,7 +14,9 @@ inline constexpr ErrorCode REVERSAL_NOT_POSSIBLE{
     "sender is disabled. Nothing was reversed.",
     "Preview each transaction with /api/admin/reversal, which names the problem."};
 inline constexpr ErrorCode PROPOSAL_OBSOLETE{
-    "PROPOSAL_OBSOLETE", "The leaver of the proposal was enabled or merged, or has no coins left.",
+    "PROPOSAL_OBSOLETE",
+    "The leaver of the proposal was enabled or merged or has no coins left, or no user waits for "
+    "its allowances.",
     "Withdraw the proposal."};
 
 }  // namespace otento::treasury

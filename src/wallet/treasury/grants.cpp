@@ -5,6 +5,7 @@
 #include <wallet/payments/admin_operations.hpp>
 #include <wallet/payments/events.hpp>
 #include <wallet/payments/history.hpp>
+#include <wallet/treasury/raises.hpp>
 
 #include <fmt/format.h>
 
@@ -90,7 +91,8 @@ Outcome<std::vector<std::string>> take_queued_users(sql::Database& database) {
     return out;
 }
 
-/// Returns the changes that these users need, and queues again those who have a pending one.
+/// Returns the changes that these users need, except the grants that wait for an approval. Queues
+/// again the users who have a pending change.
 Outcome<std::vector<Change>> plan_changes(const Services& services, const Schedule& schedule,
                                           const std::vector<std::string>& ids) {
     static const std::string QUERY = fmt::format(SELECT_QUEUED_USER, USER_OVERRIDE);
@@ -103,6 +105,7 @@ Outcome<std::vector<Change>> plan_changes(const Services& services, const Schedu
     const bool is_running = schedule.interval != Interval::off && !schedule.is_due(services.now_ms);
     std::vector<Change> out;
     std::vector<std::string> busy;
+    std::vector<FirstGrant> first_grants;
     for (size_t i = 0; i < ids.size(); ++i) {
         for (const sql::Row& row : found[i]) {
             Change change{
@@ -117,11 +120,16 @@ Outcome<std::vector<Change>> plan_changes(const Services& services, const Schedu
                 change.grant.first_day = day;
                 change.value = change.grant.amount =
                     amount.empty() ? schedule.amount : stored_amount(amount);
+                if (!was_granted) {
+                    first_grants.push_back({ids[i], change.value, stored_amount(row.text(4))});
+                }
                 out.push_back(std::move(change));
             }
         }
     }
     TRY_VOID(queue_users(services.database, busy, Waiting::for_payment));
+    TRY(const auto waiting, count_raises(services, first_grants));
+    std::erase_if(out, [&](const Change& change) { return waiting.contains(change.user_id); });
     return out;
 }
 
@@ -243,6 +251,7 @@ Outcome<void> record_grants(sql::Database& database, std::span<const Grant> gran
 }
 
 Outcome<Progress> work_off_queue(const Services& services, Schedule& schedule) {
+    TRY_VOID(lock_users_for_raises(services.database));
     TRY(const auto ids, take_queued_users(services.database));
     TRY(auto changes, plan_changes(services, schedule, ids));
     TRY_VOID(subtract_given(services.database, schedule, changes));

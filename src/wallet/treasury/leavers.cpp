@@ -2,10 +2,10 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/coin/abi.hpp>
-#include <wallet/payments/approval_limit.hpp>
 #include <wallet/payments/company.hpp>
 #include <wallet/payments/contract_calls.hpp>
 #include <wallet/treasury/error_codes.hpp>
+#include <wallet/treasury/indirect_actions.hpp>
 
 #include <fmt/format.h>
 
@@ -82,25 +82,6 @@ Outcome<payments::Action> leaver_action(const AdminContext& context, const Leave
         .description = fmt::format("burn the balance of {} of the leaver {}",
                                    with_symbol(context.coin, amount), user),
         .details = {{"key", leaver.key}, {"attempts", std::to_string(leaver.attempts)}}};
-}
-
-/// Returns the use of the approval limit by the administrator who has the least left.
-Outcome<payments::LimitUsage> read_highest_usage(const Services& services) {
-    TRY(auto out,
-        payments::read_limit_usage(services.database, payments::TREASURY_ID, services.now_ms));
-    if (!out.limit) {
-        return out;
-    }
-    TRY(const auto admins,
-        services.database.run(
-            "SELECT DISTINCT person FROM deeds WHERE at_ms > $1 AND counted = 1",
-            {static_cast<int64_t>(services.now_ms - payments::APPROVAL_WINDOW_MS)}));
-    for (const sql::Row& admin : admins) {
-        TRY(const auto usage,
-            payments::read_limit_usage(services.database, admin.text(0), services.now_ms));
-        out.used = std::max(out.used, usage.used);
-    }
-    return out;
 }
 
 Outcome<void> forget_leaver(sql::Database& database, const Leaver& leaver) {
@@ -225,14 +206,11 @@ Outcome<Submission> approve_leaver_burn(const AdminContext& context, payments::A
         return Err(Error(PROPOSAL_OBSOLETE, "the leaver has no coins left; withdraw the proposal"));
     }
     TRY(record.action, leaver_action(context, leaver, amount));
-    if (!lost && record.proposer_id == payments::TREASURY_ID) {
-        TRY(const auto usage,
-            payments::read_limit_usage(database, context.admin.id, payments::now_ms()));
-        if (!usage.allows(amount)) {
-            TRY_VOID(payments::delete_proposal(database, record.request_id));
-            return payments::store_proposal(context, record.request_id, record.action);
+    if (!lost) {
+        TRY(const auto proposed, charge_approver(context, record));
+        if (proposed) {
+            return *proposed;
         }
-        record.counts_against_limit = usage.limit.has_value();
     }
     const payments::PaymentRequest request = leaver_request(leaver, amount);
     TRY(const auto created,

@@ -1,5 +1,4 @@
-// Burns the coins of disabled users if the company's settings say so. Any administrator can cause
-// such a burn, so it counts against the approval limit of each of them.
+// Burns the coins of disabled users if the company's settings say so.
 #pragma once
 
 #include <wallet/payments/proposals.hpp>
@@ -16,8 +15,7 @@ inline constexpr const char* LEAVER_ACTION = "leaver";
 /// Withdraws such proposals for users who were enabled again. The index must have caught up.
 [[nodiscard]] Outcome<Progress> settle_leavers(const Services& services);
 
-/// Carries out a proposal of settle_leavers(). The wallet's own proposal is no second opinion: the
-/// burn counts against the approver's limit, and above that it becomes the approver's proposal.
+/// Carries out a proposal of settle_leavers(), subject to charge_approver().
 [[nodiscard]] Outcome<Submission> approve_leaver_burn(const AdminContext& context,
                                                       payments::AuditRecord record);
 

@@ -2,6 +2,7 @@
 
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/approvals.hpp>
+#include <wallet/treasury/raises.hpp>
 
 #include <fmt/format.h>
 
@@ -73,13 +74,20 @@ Outcome<Submission> submit_change(const AdminContext& context, Action action,
         if (repeated) {
             return *repeated;
         }
+        TRY_VOID(lock_users_for_raises(context.database));
         TRY_VOID(complete(action));
+        if (!action.amount.is_zero()) {
+            TRY_VOID(cover_raises(
+                context.database, id,
+                {.department = detail_of(action, "department"), .user_id = action.user_id}));
+        }
         TRY(const auto usage,
             payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
         if (!usage.allows(action.amount)) {
             return payments::store_proposal(context, id, action);
         }
         TRY_VOID(apply_change(context, action));
+        TRY_VOID(release_covered_raises(context.database, id));
         TRY_VOID(payments::record_action(
             context,
             {.action = action, .request_id = id, .counts_against_limit = usage.limit.has_value()}));
@@ -221,6 +229,7 @@ Outcome<ChangePreview> preview_override(const AdminContext& context, const Overr
 Outcome<Submission> approve_schedule_change(const AdminContext& context,
                                             const payments::AuditRecord& record) {
     TRY_VOID(apply_change(context, record.action));
+    TRY_VOID(release_covered_raises(context.database, record.request_id));
     TRY_VOID(payments::record_action(context, record));
     return Submission{};
 }

@@ -2,7 +2,9 @@
 
 #include <wallet/payments/company.hpp>
 #include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/treasury/error_codes.hpp>
 #include <wallet/treasury/grants.hpp>
+#include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/renewal.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
 
@@ -135,6 +137,96 @@ TEST_F(ScheduleTest, a_default_that_is_turned_off_covers_no_override) {
     ASSERT_TRUE(change_schedule(as(aoi), Interval::off, uint256(1'000)));
     EXPECT_NE(
         change_override(as(aoi), {.department = "Empty", .amount = uint256(999)})->proposal_id, "");
+}
+
+/// A limit of 100, of which 40 are used, a default of 4 for five users, and 20 for the department
+/// X.
+class RaiseTest : public ScheduleTest {
+  protected:
+    void SetUp() override {
+        ScheduleTest::SetUp();
+        ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(100)));
+        ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(4)));
+        ASSERT_TRUE(change_override(as(aoi), {.department = "X", .amount = uint256(20)}));
+        run_at(payments::now_ms());
+    }
+    void move(const std::string& condition, const std::string& department) {
+        ASSERT_TRUE(
+            database->run("UPDATE people SET department = $1 WHERE id <> 'office' AND " + condition,
+                          {department}));
+    }
+    void renew(uint64_t months) { run_at(payments::now_ms() + months * 31 * 24 * ONE_HOUR_MS); }
+    int64_t users_with(const std::string& amount) {
+        return count("allowance_grants WHERE amount = '" + amount +
+                     "' AND first_day = (SELECT first_day FROM allowance_schedule)");
+    }
+    Outcome<Submission> approve(const User& admin) {
+        const AdminContext context = as(admin);
+        return payments::approve_proposal(context, payments::list_proposals(*database)->at(0).id,
+                                          [&](const payments::AuditRecord& record) {
+                                              return record.action.kind == RAISE_ACTION
+                                                         ? approve_raises(context, record)
+                                                         : approve_schedule_change(context, record);
+                                          });
+    }
+    void lower_limit(uint64_t limit) {
+        ASSERT_TRUE(payments::set_approval_limit(as(aoi, "lower"), uint256(limit)));
+    }
+};
+
+TEST_F(RaiseTest, a_move_counts_its_increase_once_against_every_administrator) {
+    move("id = '" + jo.id + "'", "X");
+    renew(1);
+    EXPECT_EQ(users_with("20"), 1);
+    EXPECT_EQ(used_by(genki), uint256(16));
+    renew(2);
+    EXPECT_EQ(users_with("20"), 1);
+    EXPECT_EQ(used_by(genki), uint256(16));
+}
+
+TEST_F(RaiseTest, moves_above_the_limit_wait_for_two_administrators_and_others_do_not) {
+    lower_limit(50);
+    move("id <> '" + jo.id + "'", "X");
+    renew(1);
+    EXPECT_EQ(users_with("4"), 1);
+    EXPECT_EQ(users_with("20"), 0);
+    renew(2);
+    ASSERT_EQ(count("proposals WHERE kind = 'raise' AND amount = '64' AND recipients = 4"), 1);
+    EXPECT_NE(approve(aoi)->proposal_id, "");
+    EXPECT_EQ(approve(aoi).error().code, payments::SELF_APPROVAL);
+    EXPECT_EQ(approve(genki)->proposal_id, "");
+    renew(2);
+    EXPECT_EQ(users_with("20"), 4);
+    EXPECT_EQ(count("proposals"), 0);
+}
+
+TEST_F(RaiseTest, an_approval_does_not_cover_a_later_move) {
+    ASSERT_TRUE(change_override(as(aoi), {.department = "Y", .amount = uint256(60)}));
+    lower_limit(40);
+    move("1 = 1", "X");
+    renew(1);
+    ASSERT_NE(approve(aoi)->proposal_id, "");
+    move("id = '" + jo.id + "'", "Y");
+    ASSERT_EQ(approve(genki)->proposal_id, "");
+    renew(1);
+    EXPECT_EQ(users_with("20"), 4);
+    EXPECT_EQ(users_with("60"), 0);
+    EXPECT_EQ(count("proposals WHERE amount = '56'"), 1);
+    move("id = '" + jo.id + "'", "");
+    renew(1);
+    EXPECT_EQ(users_with("4"), 1) << "a user who is moved back stops waiting";
+    EXPECT_EQ(approve(genki).error().code, PROPOSAL_OBSOLETE);
+}
+
+TEST_F(RaiseTest, an_approved_change_covers_only_the_users_that_it_counted) {
+    move("id <> '" + jo.id + "'", "X");
+    ASSERT_NE(change_override(as(aoi), {.department = "X", .amount = uint256(200)})->proposal_id,
+              "");
+    move("id = '" + jo.id + "'", "X");
+    ASSERT_TRUE(approve(genki));
+    renew(1);
+    EXPECT_EQ(users_with("200"), 4);
+    EXPECT_EQ(count("proposals WHERE amount = '196' AND recipients = 1"), 1);
 }
 
 }  // namespace

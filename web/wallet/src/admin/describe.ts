@@ -26,6 +26,7 @@ const PROPOSAL_KINDS = [
     'limit',
     'payroll',
     'schedule',
+    'raise',
     'reversal',
     'leaver',
     'admin',

@@ -365,6 +365,7 @@ export const en = {
     'kind.payroll': 'Payroll',
     'kind.schedule': 'Allowance schedule',
     'kind.reversal': 'Reversal',
+    'kind.raise': 'New or moved users',
     'kind.leaver': 'Leaver',
     'kind.admin': 'New administrator',
     'kind.merge': 'Merge',

@@ -346,6 +346,7 @@ export const ja: Japanese<typeof en> = {
     'kind.payroll': '一括支給',
     'kind.schedule': '自動付与',
     'kind.reversal': '取り消し',
+    'kind.raise': '入社・異動',
     'kind.leaver': '退職者の残高',
     'kind.admin': '管理者の追加',
     'kind.merge': 'アカウント統合',

@@ -1,0 +1,179 @@
+#include <wallet/treasury/raises.hpp>
+
+#include <wallet/payments/metadata.hpp>
+#include <wallet/treasury/error_codes.hpp>
+#include <wallet/treasury/indirect_actions.hpp>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace otento::treasury {
+namespace {
+
+using payments::stored_amount;
+
+/// The most users that the description of a raise names.
+constexpr size_t NAMED_USERS_MAX = 5;
+
+/// A user who already waits in an open proposal for the same allowance stays in it.
+constexpr std::string_view HOLD_RAISE = R"(
+    UPDATE allowance_raises SET wanted = $2, increase = $3, proposal = ''
+    WHERE person = $1
+      AND NOT (wanted = $2 AND EXISTS (SELECT 1 FROM proposals WHERE id = proposal)))";
+
+constexpr std::string_view COVER_RAISES = R"(
+    UPDATE allowance_raises SET covered_by = $1 WHERE EXISTS (
+        SELECT 1 FROM people p WHERE p.id = allowance_raises.person AND p.active = 1
+          AND ($2 = '' OR p.id = $2)
+          AND ($3 = '' OR (p.department = $3 AND NOT EXISTS (
+              SELECT 1 FROM allowance_overrides o WHERE o.person = p.id AND o.department = '')))))";
+
+struct Raise {
+    std::string user_id{};
+    uint256 increase{};
+    uint256 wanted{};
+};
+
+Outcome<payments::Action> raise_action(const AdminContext& context, std::span<const Raise> raises) {
+    payments::Action out{.kind = RAISE_ACTION, .recipients = raises.size()};
+    std::vector<std::string> names;
+    for (const Raise& raise : raises) {
+        out.amount = out.amount + raise.increase;
+        if (names.size() < NAMED_USERS_MAX) {
+            TRY(names.emplace_back(), payments::user_label(context.database, raise.user_id));
+        }
+    }
+    out.description = fmt::format(
+        "raise allowances by a total of {} for users who joined or changed department (count: {}): "
+        "{}",
+        with_symbol(context.coin, out.amount), raises.size(),
+        fmt::format("{}{}", fmt::join(names, ", "), names.size() < raises.size() ? ", …" : ""));
+    return out;
+}
+
+/// Returns the raises that wait in a proposal, or those that are in none if the ID is empty.
+Outcome<std::vector<Raise>> read_waiting(sql::Database& database, const std::string& proposal_id) {
+    TRY(const auto rows, database.run("SELECT person, increase FROM allowance_raises "
+                                      "WHERE wanted <> '' AND proposal = $1",
+                                      {proposal_id}));
+    std::vector<Raise> out;
+    for (const sql::Row& row : rows) {
+        out.push_back({.user_id = row.text(0), .increase = stored_amount(row.text(1))});
+    }
+    std::ranges::stable_sort(out, std::greater{}, &Raise::increase);
+    return out;
+}
+
+}  // namespace
+
+Outcome<void> lock_users_for_raises(sql::Database& database) {
+    TRY(const std::string limit, payments::read_metadata(database, payments::APPROVAL_LIMIT_KEY));
+    return limit.empty() ? Outcome<void>{} : payments::lock_users(database);
+}
+
+Outcome<std::set<std::string>> count_raises(const Services& services,
+                                            std::span<const FirstGrant> grants) {
+    sql::Database& database = services.database;
+    sql::Executions keys;
+    for (const FirstGrant& grant : grants) {
+        keys.push_back({grant.user_id});
+    }
+    TRY(const auto found,
+        database.run_each("SELECT approved FROM allowance_raises WHERE person = $1",
+                          std::move(keys)));
+    std::vector<Raise> raises;
+    sql::Executions settled;
+    for (size_t i = 0; i < grants.size(); ++i) {
+        for (const sql::Row& row : found[i]) {
+            const FirstGrant& grant = grants[i];
+            const uint256 counted = std::max(grant.previous, stored_amount(row.text(0)));
+            if (grant.amount > counted) {
+                raises.push_back({grant.user_id, grant.amount - counted, grant.amount});
+            } else {
+                settled.push_back({grant.user_id});
+            }
+        }
+    }
+    std::set<std::string> waiting;
+    if (!raises.empty()) {
+        TRY(const payments::Action action, raise_action(services.as_wallet(), raises));
+        TRY(const payments::LimitUsage usage, read_highest_usage(services));
+        sql::Executions held;
+        for (const Raise& raise : raises) {
+            if (usage.allows(action.amount)) {
+                settled.push_back({raise.user_id});
+            } else {
+                waiting.insert(raise.user_id);
+                held.push_back(
+                    {raise.user_id, raise.wanted.to_decimal(), raise.increase.to_decimal()});
+            }
+        }
+        TRY_VOID(database.write_each(HOLD_RAISE, std::move(held)));
+        if (waiting.empty()) {
+            TRY_VOID(payments::record_action(services.as_wallet(),
+                                             {.action = action, .counts_against_limit = true}));
+        }
+    }
+    TRY_VOID(
+        database.write_each("DELETE FROM allowance_raises WHERE person = $1", std::move(settled)));
+    return waiting;
+}
+
+Outcome<void> propose_raises(const Services& services) {
+    TRY_VOID(lock_users_for_raises(services.database));
+    TRY(const auto raises, read_waiting(services.database, ""));
+    if (raises.empty()) {
+        return {};
+    }
+    const std::string id = payments::new_id();
+    TRY(const payments::Action action, raise_action(services.as_wallet(), raises));
+    TRY_VOID(services.database.run(
+        "UPDATE allowance_raises SET proposal = $1 WHERE wanted <> '' AND proposal = ''", {id}));
+    TRY_VOID(payments::store_proposal(services.as_wallet(), id, action));
+    return {};
+}
+
+Outcome<Submission> approve_raises(const AdminContext& context, payments::AuditRecord record) {
+    sql::Database& database = context.database;
+    TRY_VOID(lock_users_for_raises(database));
+    TRY(const auto raises, read_waiting(database, record.request_id));
+    if (raises.empty()) {
+        return Err(Error(PROPOSAL_OBSOLETE,
+                         "none of these users waits for the allowance any more; withdraw the "
+                         "proposal"));
+    }
+    TRY(record.action, raise_action(context, raises));
+    TRY(const auto proposed, charge_approver(context, record));
+    if (proposed) {
+        return *proposed;
+    }
+    TRY_VOID(
+        database.run("INSERT INTO allowance_queue(person) "
+                     "SELECT person FROM allowance_raises WHERE wanted <> '' AND proposal = $1",
+                     {record.request_id}));
+    TRY_VOID(
+        database.run("UPDATE allowance_raises SET approved = wanted, wanted = '' "
+                     "WHERE wanted <> '' AND proposal = $1",
+                     {record.request_id}));
+    TRY_VOID(payments::record_action(context, record));
+    return Submission{};
+}
+
+Outcome<void> cover_raises(sql::Database& database, const std::string& change_id,
+                           const Override& scope) {
+    TRY_VOID(database.run(COVER_RAISES, {change_id, scope.user_id, scope.department}));
+    return {};
+}
+
+Outcome<void> release_covered_raises(sql::Database& database, const std::string& change_id) {
+    TRY_VOID(lock_users_for_raises(database));
+    TRY_VOID(
+        database.run("INSERT INTO allowance_queue(person) "
+                     "SELECT person FROM allowance_raises WHERE wanted <> '' AND covered_by = $1",
+                     {change_id}));
+    TRY_VOID(database.run("DELETE FROM allowance_raises WHERE covered_by = $1", {change_id}));
+    return {};
+}
+
+}  // namespace otento::treasury
