@@ -115,6 +115,18 @@ async function lastAdministrator({ aoi, genki, hikari }) {
         'one administrator remains when two demote each other');
 }
 
+// PostgreSQL gets such a batch as arrays of at most 250 values, whose syntax the message imitates.
+async function largeBatch({ aoi }) {
+    const numbers = Array.from({ length: 260 }, (_, i) => i + 1);
+    const message = '{"a\\",NULL} $1\\';
+    await aoi.post('/api/admin/import', { table: ['name,email', ...numbers.map((n) => `${n},n${n}@example.com`)].join('\n') });
+    await aoi.post('/api/admin/payroll', { table: ['email,amount', ...numbers.map((n) => `n${n}@example.com,${(n / 100).toFixed(2)}`)].join('\n'), message }, 'large');
+    await until('each user has their own amount and the message', async () => await sql(`SELECT count(*)
+        FROM people u JOIN balances b ON b.address = u.address JOIN payments p ON p.receiver = u.id JOIN entries e ON e.tx = p.tx
+        WHERE b.amount = u.name AND p.amount = u.name AND p.note = '${message}' AND p.state = 'done'
+          AND (p.block, p.log_index) = (e.block, e.position)`) === '260');
+}
+
 async function statementTimeout() {
     // A column's default shows a setting of the session that inserts the row.
     await wallet.sql("ALTER TABLE sessions ADD COLUMN timeout TEXT DEFAULT current_setting('statement_timeout')");
@@ -128,6 +140,7 @@ async function statementTimeout() {
 const BEHAVIOURS = {
     firstStart: 'two wallets that start on an empty database create one coin',
     payroll: 'a payroll that two administrators send is paid once',
+    largeBatch: 'a large payroll keeps the values of each line apart',
     proposal: 'a proposal that two administrators approve is executed once',
     statementTimeout: 'a statement cannot wait without a limit',
     person: 'concurrent changes to one user are both kept',
@@ -143,7 +156,7 @@ await suite('two wallets on one PostgreSQL database', async () => {
     const [aoi, genki, hikari, emi] =
         await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
     for (const { id } of [genki, hikari]) await aoi.post('/api/admin/person', { person: id, role: 'admin' });
-    const cases = [firstStart, payroll, proposal, statementTimeout, person, lastAdministrator].filter(({ name }) => !options.only
+    const cases = [firstStart, payroll, largeBatch, proposal, statementTimeout, person, lastAdministrator].filter(({ name }) => !options.only
         || name === options.only);
     check(cases.length > 0, `there is a case ${options.only}`);
     for (const one of cases) {

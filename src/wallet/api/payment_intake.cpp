@@ -18,6 +18,9 @@ constexpr size_t INTAKE_BATCH_MAX = 250;
 /// than BUSY_INTERVAL_MS after it, because larger batches need less processor time per payment.
 constexpr size_t BUSY_BATCH = 4;
 constexpr uint64_t BUSY_INTERVAL_MS = 8;
+/// The interval while a payroll is being sent. A block for each single
+/// payment would take about half of the processor time that the payroll needs.
+constexpr uint64_t BULK_INTERVAL_MS = 100;
 constexpr uint64_t INTAKE_IDLE_MS = 100;
 /// How often a waiting request reads its payment from the database. A new payment is reported by
 /// this instance's indexer or sender, so it waits longer for its first read.
@@ -84,9 +87,13 @@ void PaymentIntake::store_queued() {
     for (size_t first = 0; first < all.size(); first += INTAKE_BATCH_MAX) {
         store(std::span(all).subspan(first, std::min(all.size() - first, INTAKE_BATCH_MAX)));
     }
+    const bool during_bulk = context_.outbox.is_sending_bulk();
+    const uint64_t interval_ms = during_bulk                ? BULK_INTERVAL_MS
+                                 : all.size() >= BUSY_BATCH ? BUSY_INTERVAL_MS
+                                                            : 0;
     if (const uint64_t spent_ms = payments::now_ms() - began_ms;
-        all.size() >= BUSY_BATCH && spent_ms < BUSY_INTERVAL_MS) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(BUSY_INTERVAL_MS - spent_ms));
+        !all.empty() && spent_ms < interval_ms) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(interval_ms - spent_ms));
     }
 }
 

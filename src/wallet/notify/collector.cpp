@@ -18,7 +18,7 @@ constexpr std::string_view RESERVE_NUMBERS = R"(
 constexpr std::string_view INSERT_NOTIFICATION = R"(
     INSERT INTO notifications(seq, id, person, type, actor, subject, amount, category, text, at_ms,
                               is_read)
-    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 0) ON CONFLICT DO NOTHING RETURNING seq)";
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 0) ON CONFLICT DO NOTHING)";
 
 /// The first row has the state, and each further one a destination. Each ORDER BY keeps the
 /// database on the index that has only the rows in question.
@@ -130,27 +130,30 @@ Outcome<std::vector<Delivery>> insert_notifications(sql::Database& database,
                                                     const Options& options) {
     TRY(const auto state, database.run(RESERVE_NUMBERS, {int64_t{std::ssize(all)}}));
     const bool has_channel = !options.slack.token.empty() && !state[0].text(1).empty();
-    int64_t seq = state[0].number(0) - std::ssize(all);
+    const int64_t first_seq = state[0].number(0) - std::ssize(all) + 1;
+    int64_t seq = first_seq;
     const auto now = static_cast<int64_t>(payments::now_ms());
     sql::Executions rows;
     for (const NewNotification& notification : all) {
         const Notification& facts = notification.activity->facts;
-        rows.push_back({++seq, notification.id, notification.user.id, facts.type,
+        rows.push_back({seq++, notification.id, notification.user.id, facts.type,
                         facts.actor ? facts.actor->id : std::string(), facts.subject,
                         facts.amount.to_decimal(), facts.category, facts.text, now});
     }
-    TRY(const auto inserted, database.run_each(INSERT_NOTIFICATION, std::move(rows)));
+    TRY_VOID(database.write_each(INSERT_NOTIFICATION, std::move(rows)));
+    // A number is missing if its notification was stored before.
+    TRY(const auto inserted,
+        database.run("SELECT seq FROM notifications WHERE seq >= $1 AND seq < $2 ORDER BY seq",
+                     {first_seq, seq}));
     std::vector<Delivery> out;
-    for (size_t i = 0; i < all.size(); ++i) {
-        if (inserted[i].empty()) {
-            continue;
-        }
-        const Activity& activity = *all[i].activity;
-        add_user_deliveries(out, all[i], inserted[i][0].number(0), options);
+    for (const sql::Row& row : inserted) {
+        const NewNotification& notification = all[static_cast<size_t>(row.number(0) - first_seq)];
+        const Activity& activity = *notification.activity;
+        add_user_deliveries(out, notification, row.number(0), options);
         if (has_channel && activity.facts.type == BONUS_RECEIVED) {
             out.push_back({.id = derive_id(CHANNEL_DESTINATION, activity.post),
                            .destination = CHANNEL_DESTINATION,
-                           .notification = inserted[i][0].number(0)});
+                           .notification = row.number(0)});
         }
     }
     return out;

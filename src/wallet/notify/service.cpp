@@ -18,6 +18,8 @@ constexpr std::chrono::milliseconds COLLECTOR_TICK{200};
 /// While it is behind, the collector rests for this multiple of each round's duration.
 constexpr uint64_t REST_FACTOR = 3;
 constexpr uint64_t REST_MAX_MS = 500;
+/// The rest while a payroll is being sent, whose payments matter more than its notifications.
+constexpr uint64_t BULK_REST_MS = 1'000;
 constexpr uint64_t ERROR_PAUSE_MS = 1'000;
 constexpr uint64_t CLEANUP_INTERVAL_MS = 60'000;
 /// The most notifications that one round reports to open pages.
@@ -84,7 +86,10 @@ void Service::run_collector(api::Context& context) {
             report(round.error());
         }
         has_more = round && *round;
-        pause(round ? std::min(REST_FACTOR * elapsed_ms, REST_MAX_MS) : ERROR_PAUSE_MS);
+        const uint64_t rest_ms = context.outbox.is_sending_bulk()
+                                     ? BULK_REST_MS
+                                     : std::min(REST_FACTOR * elapsed_ms, REST_MAX_MS);
+        pause(round ? rest_ms : ERROR_PAUSE_MS);
     }
 }
 

@@ -87,7 +87,7 @@ Outcome<void> apply_changes(sql::Database& database, const BalanceChanges& chang
         rows[i].emplace_back(amount.to_decimal());
         rows[i++].emplace_back(int64_t{holds_coins ? 1 : 0});
     }
-    TRY_VOID(database.write_each(UPSERT_BALANCE, std::move(rows)));
+    TRY_VOID(database.write_distinct(UPSERT_BALANCE, std::move(rows)));
     return {};
 }
 
@@ -186,7 +186,7 @@ Outcome<bool> store_events(sql::Database& database, const EventRange& range) {
         EventRows rows = rows_for(range, next);
         TRY_VOID(database.write_each(INSERT_ENTRY, std::move(rows.entries)));
         TRY_VOID(apply_changes(database, rows.balances));
-        TRY_VOID(database.write_each(CONFIRM_PAYMENT, std::move(rows.confirmations)));
+        TRY_VOID(database.write_distinct(CONFIRM_PAYMENT, std::move(rows.confirmations)));
         TRY_VOID(store_lost_transactions(database, range.lost));
         TRY_VOID(database.write_each(INSERT_CHECKPOINT, {{static_cast<int64_t>(range.last.block),
                                                           to_hex0x(range.last.hash)}}));

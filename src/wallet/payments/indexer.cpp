@@ -66,12 +66,21 @@ void Indexer::wait() {
     const bool busy = !failing && missing_block_ == 0 && (status_.behind || !batches_.empty());
     const bool eager = !failing && (missing_block_ != 0 || now_ms() < eager_until_ms_);
     const uint64_t pause_ms = busy ? 0 : eager ? EAGER_POLL_MS : IDLE_POLL_MS;
-    for (SentBatch& batch : outbox_.to_indexer.wait_for(std::chrono::milliseconds(pause_ms))) {
+    take_batches(outbox_.to_indexer.wait_for(std::chrono::milliseconds(pause_ms)));
+    awaited_ = !batches_.empty();
+}
+
+void Indexer::take_batches(std::vector<SentBatch> arrived) {
+    for (SentBatch& batch : arrived) {
+        // A block can be indexed before the node's response has reached the sender.
+        std::erase_if(batch.transactions,
+                      [&](const Hash& hash) { return confirmed_.contains(hash); });
         if (!batch.transactions.empty()) {
             batches_.push_back(std::move(batch));
+        } else if (batch.has_successors) {
+            outbox_.notify_sender({.scan = true});
         }
     }
-    awaited_ = !batches_.empty();
 }
 
 std::optional<coin::LogPage> Indexer::read_ahead(const std::vector<uint64_t>& blocks) {
@@ -136,6 +145,7 @@ Outcome<LedgerChanges> Indexer::advance() {
             TRY(range, read_range(reported_next_));
         }
         if (range) {
+            take_batches(outbox_.to_indexer.drain());
             TRY_VOID(complete_range(*range, position.next));
             TRY(const bool stored, store_events(database_, *range));
             if (stored) {
@@ -352,6 +362,7 @@ Outcome<void> Indexer::complete_range(EventRange& range, uint64_t first) {
 void Indexer::update_batches(const LedgerChanges& changes) {
     // The sender must see the new position when it checks the transactions that are left.
     outbox_.index_status.with([&](IndexStatus& shared) { shared.indexed = status_.indexed; });
+    confirmed_ = changes.confirmed;
     SenderWork work;
     for (SentBatch& batch : batches_) {
         std::erase_if(batch.transactions,

@@ -38,6 +38,8 @@ class Indexer {
 
   private:
     [[nodiscard]] Outcome<LedgerChanges> advance();
+    /// Starts to wait for the transactions of these batches that are not confirmed yet.
+    void take_batches(std::vector<SentBatch> arrived);
     /// Waits for the oldest sent batch, and reads the headers of `blocks` and all new logs in the
     /// same request. Returns nothing if no batch is awaited or the request fails.
     [[nodiscard]] std::optional<coin::LogPage> read_ahead(const std::vector<uint64_t>& blocks);
@@ -62,6 +64,7 @@ class Indexer {
     Outbox& outbox_;
     IndexStatus status_;
     std::deque<SentBatch> batches_;
+    std::unordered_map<Hash, uint64_t> confirmed_;  ///< What the previous step has confirmed.
     bool awaited_ = false;         ///< True if the next step waits for the first of `batches_`.
     bool rewound_ = false;         ///< True from a rewind until the index has caught up.
     uint64_t reported_next_ = 0;   ///< The first block whose changes were not reported, or 0.

@@ -6,6 +6,7 @@
 #include <common/base/inbox.hpp>
 #include <wallet/payments/payments.hpp>
 
+#include <atomic>
 #include <string>
 #include <unordered_set>
 #include <vector>
@@ -53,7 +54,10 @@ struct Outbox {
     /// Both queues are bounded by the number of pending payments. An entry that does not fit is
     /// dropped, and the periodic scan makes up for it.
     static constexpr size_t QUEUED_MAX = 4'096;
+    static constexpr uint64_t BULK_QUIET_MS = 1'000;
 
+    /// Returns true while a bulk operation is being sent. Other work then leaves it the processor.
+    [[nodiscard]] bool is_sending_bulk() const { return now_ms() - bulk_sent_ms < BULK_QUIET_MS; }
     void notify_sender(SenderWork work) { static_cast<void>(to_sender.try_push(std::move(work))); }
     /// Passes a batch to the indexer. An empty batch only wakes it.
     void notify_indexer(SentBatch batch) {
@@ -66,6 +70,8 @@ struct Outbox {
     Inbox<SenderWork> to_sender{QUEUED_MAX};
     Inbox<SentBatch> to_indexer{QUEUED_MAX};
     Guarded<IndexStatus> index_status;
+    /// When the sender last sent a large part of a payroll or another bulk operation.
+    std::atomic<uint64_t> bulk_sent_ms = 0;
 };
 
 }  // namespace otento::payments

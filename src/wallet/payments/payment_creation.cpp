@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <unordered_map>
 
 namespace otento::payments {
 namespace {
@@ -32,8 +33,8 @@ constexpr std::string_view INSERT_PAYMENT = R"(
 
 /// One statement reads both, because the indexer confirms a payment and lowers the balance at once.
 constexpr std::string_view SELECT_FUNDS = R"(
-    SELECT signer, kind, amount FROM payments WHERE state = 'sending' AND signer = $1
-    UNION ALL SELECT $1, 'balance', amount FROM balances WHERE address = $2)";
+    SELECT kind, amount FROM payments WHERE state = 'sending' AND signer = $1
+    UNION ALL SELECT 'balance', amount FROM balances WHERE address = $2)";
 
 bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
@@ -106,6 +107,28 @@ struct Outstanding {
         indexed_balance{};  ///< The balance in the index, from which `transferred` is still due.
 };
 
+/// Adds up the rows of SELECT_FUNDS.
+Outstanding outstanding_of(const std::vector<sql::Row>& rows) {
+    Outstanding out;
+    for (const sql::Row& row : rows) {
+        const uint256 amount = uint256::parse(row.text(1)).value_or(uint256{});
+        if (row.text(0) == "balance") {
+            out.indexed_balance = amount;
+            continue;
+        }
+        ++out.count;
+        if (row.text(0) == to_string(Kind::transfer)) {
+            out.transferred = out.transferred + amount;
+        }
+    }
+    return out;
+}
+
+struct Recipient {
+    Address address{};
+    bool active = false;
+};
+
 /// Creates the payments of one batch inside the caller's database transaction.
 class PaymentBatch {
   public:
@@ -126,14 +149,14 @@ class PaymentBatch {
             if (open.empty()) {
                 return {};
             }
-            TRY_VOID(find_existing(open));
+            TRY_VOID(look_up(open));
             TRY_VOID(drop_finished(open));
             postpone_dependent(open);
-            TRY_VOID(encode_calls(open));
+            encode_calls(open);
             TRY_VOID(drop_finished(open));
             TRY_VOID(adopt_lost(open));
             TRY_VOID(drop_finished(open));
-            TRY_VOID(check_funds(open));
+            check_funds(open);
             TRY_VOID(drop_finished(open));
             TRY_VOID(sign_and_store(open));
         }
@@ -164,37 +187,81 @@ class PaymentBatch {
         return {};
     }
 
-    Outcome<void> find_existing(const Drafts& drafts) {
+    /// Reads all that a round needs in one round trip, and finishes the drafts that are repeats.
+    Outcome<void> look_up(const Drafts& drafts) {
+        enum : size_t { own, shared, recipients, funds, lost };
         static const std::string OWN = std::string(SELECT_PAYMENT) + "person = $1 AND once = $2";
         static const std::string SHARED =
             std::string(SELECT_PAYMENT) + "signer = 'office' AND once = $1";
-        sql::Executions keys;
+        std::vector<sql::Statement> queries{
+            {OWN},
+            {SHARED},
+            {"SELECT address, active FROM people WHERE id = $1"},
+            {SELECT_FUNDS},
+            {"SELECT 1 FROM lost_transactions WHERE sender = $1 LIMIT 1"}};
+        recipients_.clear();
+        outstanding_.clear();
         for (const Draft* draft : drafts) {
-            keys.push_back({draft->caller().id, draft->request().idempotency_key});
-        }
-        TRY(const auto own, database_.run_each(OWN, std::move(keys)));
-        Drafts shared;
-        sql::Executions shared_keys;
-        for (size_t i = 0; i < drafts.size(); ++i) {
-            if (!own[i].empty() && own[i][0].text(REQUEST_HASH_COLUMN) != drafts[i]->hash) {
-                drafts[i]->result = Err(idempotency_key_reused());
-            } else if (!own[i].empty()) {
-                drafts[i]->result = CreatedPayment{.payment = payment_of(own[i][0])};
-            } else if (drafts[i]->request().shared_by_admins) {
-                shared.push_back(drafts[i]);
-                shared_keys.push_back({drafts[i]->request().idempotency_key});
+            const PaymentRequest& request = draft->request();
+            queries[own].executions.push_back({draft->caller().id, request.idempotency_key});
+            if (request.shared_by_admins) {
+                queries[shared].executions.push_back({request.idempotency_key});
+            }
+            for (const std::string& id : request.users) {
+                recipients_.try_emplace(id);
+            }
+            if (draft->owner != TREASURY_ID) {
+                outstanding_.try_emplace(draft->owner);
             }
         }
-        TRY(const auto others, database_.run_each(SHARED, std::move(shared_keys)));
-        for (size_t i = 0; i < shared.size(); ++i) {
-            for (const sql::Row& row : others[i]) {
-                shared[i]->salt = shared[i]->hash;
-                if (row.text(REQUEST_HASH_COLUMN) == shared[i]->hash) {
-                    shared[i]->result = CreatedPayment{.payment = payment_of(row)};
+        for (const auto& [id, recipient] : recipients_) {
+            queries[recipients].executions.push_back({std::string(id)});
+        }
+        for (const auto& [id, account] : accounts_) {
+            queries[lost].executions.push_back({to_hex0x(account.address)});
+            if (outstanding_.contains(id)) {
+                queries[funds].executions.push_back({id, to_hex0x(account.address)});
+            }
+        }
+        TRY(const auto found, database_.run_together(std::move(queries)));
+        finish_repeats(drafts, found[own], found[shared]);
+        auto rows = found[recipients].begin();
+        for (auto& [id, recipient] : recipients_) {
+            for (const sql::Row& row : *rows++) {
+                recipient = {.address = fixed_from_hex<20>(row.text(0)).value_or(Address{}),
+                             .active = row.number(1) != 0};
+            }
+        }
+        rows = found[funds].begin();
+        for (auto& [id, sum] : outstanding_) {
+            sum = outstanding_of(*rows++);
+        }
+        has_lost_ = !std::ranges::all_of(found[lost], &std::vector<sql::Row>::empty);
+        return {};
+    }
+
+    /// @param own     For each draft, the caller's payment with its idempotency key.
+    /// @param shared  For each draft that administrators share, the treasury's with that key.
+    static void finish_repeats(const Drafts& drafts, const sql::ExecutionResults& own,
+                               const sql::ExecutionResults& shared) {
+        auto next_shared = shared.begin();
+        for (size_t i = 0; i < drafts.size(); ++i) {
+            Draft& draft = *drafts[i];
+            const auto others = draft.request().shared_by_admins ? std::span(*next_shared++)
+                                                                 : std::span<const sql::Row>();
+            if (!own[i].empty() && own[i][0].text(REQUEST_HASH_COLUMN) != draft.hash) {
+                draft.result = Err(idempotency_key_reused());
+            } else if (!own[i].empty()) {
+                draft.result = CreatedPayment{.payment = payment_of(own[i][0])};
+            } else {
+                for (const sql::Row& row : others) {
+                    draft.salt = draft.hash;
+                    if (row.text(REQUEST_HASH_COLUMN) == draft.hash) {
+                        draft.result = CreatedPayment{.payment = payment_of(row)};
+                    }
                 }
             }
         }
-        return {};
     }
 
     static void postpone_dependent(Drafts& drafts) {
@@ -211,33 +278,23 @@ class PaymentBatch {
         drafts = std::move(kept);
     }
 
-    /// Looks up the users that the requests name. A disabled user can only have coins burned or
-    /// an allowance removed.
-    Outcome<void> encode_calls(const Drafts& drafts) {
-        sql::Executions ids;
-        for (const Draft* draft : drafts) {
-            for (const std::string& id : draft->request().users) {
-                ids.push_back({id});
-            }
-        }
-        TRY(const auto users,
-            database_.run_each("SELECT address, active FROM people WHERE id = $1", std::move(ids)));
-        auto next = users.begin();
+    /// A disabled user can only have coins burned or an allowance removed.
+    void encode_calls(const Drafts& drafts) {
         for (Draft* draft : drafts) {
             const PaymentRequest& request = draft->request();
             const bool takes_away = request.kind == Kind::burn ||
                                     (request.kind == Kind::grant && request.amount.is_zero());
             std::vector<Address> addresses;
             for (const std::string& id : request.users) {
-                const std::vector<sql::Row>& rows = *next++;
-                if (rows.empty() || id == TREASURY_ID || (rows[0].number(1) == 0 && !takes_away)) {
+                const std::optional<Recipient>& user = recipients_.at(id);
+                if (!user || id == TREASURY_ID || (!user->active && !takes_away)) {
                     draft->result =
                         Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
                 } else if (id == draft->owner) {
                     draft->result = Err(
                         Error(SELF_PAYMENT, "you cannot pay yourself; choose another recipient"));
                 } else {
-                    addresses.push_back(fixed_from_hex<20>(rows[0].text(0)).value_or(Address{}));
+                    addresses.push_back(user->address);
                 }
             }
             if (!draft->result) {
@@ -246,11 +303,13 @@ class PaymentBatch {
                                                             addresses, draft->salt)};
             }
         }
-        return {};
     }
 
     /// Stores as done the requests that were paid before the database was restored.
     Outcome<void> adopt_lost(const Drafts& drafts) {
+        if (!has_lost_) {
+            return {};
+        }
         std::vector<ContractCall> calls;
         for (const Draft* draft : drafts) {
             calls.push_back(draft->call);
@@ -276,38 +335,15 @@ class PaymentBatch {
         return {};
     }
 
-    Outcome<void> check_funds(const Drafts& drafts) {
-        std::map<std::string, Outstanding> outstanding;
-        sql::Executions owners;
-        for (const Draft* draft : drafts) {
-            if (draft->owner != TREASURY_ID && outstanding.try_emplace(draft->owner).second) {
-                owners.push_back({draft->owner, to_hex0x(accounts_[draft->owner].address)});
-            }
-        }
-        TRY(const auto pending, database_.run_each(SELECT_FUNDS, std::move(owners)));
-        for (const std::vector<sql::Row>& rows : pending) {
-            for (const sql::Row& row : rows) {
-                Outstanding& sum = outstanding[row.text(0)];
-                const uint256 amount = uint256::parse(row.text(2)).value_or(uint256{});
-                if (row.text(1) == "balance") {
-                    sum.indexed_balance = amount;
-                    continue;
-                }
-                ++sum.count;
-                if (row.text(1) == to_string(Kind::transfer)) {
-                    sum.transferred = sum.transferred + amount;
-                }
-            }
-        }
+    void check_funds(const Drafts& drafts) {
         for (Draft* draft : drafts) {
             if (draft->owner == TREASURY_ID) {
                 continue;
             }
-            if (auto reserved = reserve(*draft, outstanding[draft->owner]); !reserved) {
+            if (auto reserved = reserve(*draft, outstanding_.at(draft->owner)); !reserved) {
                 draft->result = Err(std::move(reserved).error());
             }
         }
-        return {};
     }
 
     Outcome<void> reserve(const Draft& draft, Outstanding& sum) const {
@@ -389,8 +425,8 @@ class PaymentBatch {
             }
         }
         TRY_VOID(database_.write_each(INSERT_PAYMENT, std::move(rows)));
-        TRY_VOID(
-            database_.write_each("UPDATE people SET nonce = $2 WHERE id = $1", std::move(nonces)));
+        TRY_VOID(database_.write_distinct("UPDATE people SET nonce = $2 WHERE id = $1",
+                                          std::move(nonces)));
         return {};
     }
 
@@ -432,6 +468,10 @@ class PaymentBatch {
     const Coin& coin_;
     const bool all_or_nothing_;  ///< If true, the first rejected request fails the whole batch.
     std::map<std::string, SigningAccount> accounts_;
+    // What look_up() has read for the current round, by user ID.
+    std::unordered_map<std::string_view, std::optional<Recipient>> recipients_;
+    std::map<std::string_view, Outstanding> outstanding_;
+    bool has_lost_ = false;  ///< True if an owner has transactions that the database lost.
 };
 
 Outcome<std::vector<Outcome<CreatedPayment>>> create_batch(sql::Database& database,

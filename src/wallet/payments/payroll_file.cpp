@@ -7,10 +7,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <unordered_map>
 
 namespace otento::payments {
 namespace {
+
+constexpr size_t LOOKUPS_AT_ONCE = 1'000;
 
 /// Parses an amount that may have the coin's symbol before or after it.
 Outcome<uint256> parse_wage(const Coin& coin, std::string_view text) {
@@ -30,17 +33,13 @@ Outcome<uint256> parse_wage(const Coin& coin, std::string_view text) {
 }
 
 /// Returns the line for one record. Its problem lists everything that is wrong with the record.
-Outcome<PayrollLine> resolve_record(sql::Database& database, const Coin& coin,
-                                    const table::Record& record) {
+PayrollLine resolve_record(const Coin& coin, const table::Record& record,
+                           const Outcome<Payee>& payee) {
     PayrollLine out{.line = record.line, .email = record.email, .problem = record.problem};
     if (!out.problem.empty()) {
         return out;
     }
     const auto amount = parse_wage(coin, record.amount);
-    const auto payee = find_payee(database, record.email);
-    if (!payee && payee.error().code == DATABASE_ERROR) {
-        return Err(payee.error());
-    }
     out.amount = amount ? *amount : uint256{};
     if (payee && amount) {
         out.user_id = payee->user.id;
@@ -65,7 +64,16 @@ Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, con
     std::unordered_map<std::string, size_t> index_of_user;
     uint256 sum;
     bool has_problem = false;
-    for (const table::Record& record : *records) {
+    std::vector<Outcome<Payee>> payees;
+    for (size_t i = 0; i < records->size(); ++i) {
+        const table::Record& record = (*records)[i];
+        if (i % LOOKUPS_AT_ONCE == 0) {
+            std::vector<std::string_view> emails;
+            for (size_t j = i; j < std::min(records->size(), i + LOOKUPS_AT_ONCE); ++j) {
+                emails.emplace_back((*records)[j].email);
+            }
+            TRY(payees, find_payees(database, emails));
+        }
         if (record.is_total) {
             const auto total = parse_wage(coin, record.amount);
             if (!has_problem && total && *total != sum) {
@@ -77,7 +85,7 @@ Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, con
             }
             continue;
         }
-        TRY(PayrollLine line, resolve_record(database, coin, record));
+        PayrollLine line = resolve_record(coin, record, payees[i % LOOKUPS_AT_ONCE]);
         sum = sum + line.amount;
         has_problem = has_problem || !line.problem.empty();
         const size_t index = line.user_id.empty()

@@ -9,12 +9,13 @@
 namespace otento::payments {
 namespace {
 
-// On SQLite, other payments wait until a transaction ends. A transaction therefore takes no further
-// lines after a time limit, which matters if the treasury key is in a slow device.
+// Other administrators wait until a transaction ends, and on SQLite all payments do. A transaction
+// therefore takes no further lines after a time limit, which matters for a key in a slow device.
 constexpr int64_t LINES_PER_TRANSACTION = 500;
 /// The lines in the first call to the signer. Its duration decides the size of the next call.
 constexpr size_t FIRST_SIGNER_CALL_LINES = 10;
-constexpr uint64_t TRANSACTION_TIME_LIMIT_MS = 100;
+constexpr uint64_t SQLITE_TIME_LIMIT_MS = 100;
+constexpr uint64_t POSTGRES_TIME_LIMIT_MS = 500;
 /// The number of pending payments above which the queue waits for the ledger.
 constexpr uint64_t PAYROLL_BACKLOG_MAX = 2'000;
 
@@ -113,6 +114,9 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
         for (const sql::Row& line : lines) {
             requests.push_back(request_for_line(run, line));
         }
+        const uint64_t limit_ms = database.dialect() == sql::Dialect::sqlite
+                                      ? SQLITE_TIME_LIMIT_MS
+                                      : POSTGRES_TIME_LIMIT_MS;
         const uint64_t began_ms = now_ms();
         size_t count = FIRST_SIGNER_CALL_LINES;
         std::vector<AdminOperation> operations;
@@ -127,8 +131,7 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
                                       .failure = outcomes[i].failure});
             }
             const uint64_t spent_ms = std::max(now_ms(), began_ms + 1) - began_ms;
-            const uint64_t left_ms =
-                TRANSACTION_TIME_LIMIT_MS - std::min(spent_ms, TRANSACTION_TIME_LIMIT_MS);
+            const uint64_t left_ms = limit_ms - std::min(spent_ms, limit_ms);
             count = operations.size() * left_ms / spent_ms;
         } while (operations.size() < requests.size() && count != 0);
         TRY_VOID(store_operations(database, run.text(0), operations));

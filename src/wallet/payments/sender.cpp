@@ -20,6 +20,8 @@ constexpr size_t STEP_WEIGHT = 500;
 constexpr size_t GRANT_WEIGHT = 25;
 /// The most payments that one step sends, and the most that it checks.
 constexpr size_t STEP_PAYMENTS_MAX = 1'000;
+/// The number of the treasury's payments in one step that shows a bulk operation.
+constexpr int64_t BULK_PAYMENTS_MIN = 50;
 /// The number of checks after which other accounts stop waiting for a payment that is sent again
 /// after a ledger restore.
 constexpr unsigned REPLAY_CHECKS_MAX = 7;
@@ -160,6 +162,9 @@ Outcome<std::vector<Hash>> Sender::scan() {
         }
         return entry.second.scan != scans_;
     });
+    if (std::ranges::count(unsent, TREASURY_ID, &Listed::signer) >= BULK_PAYMENTS_MIN) {
+        outbox_.bulk_sent_ms = now;
+    }
     TRY(const auto payments, load(unsent));
     TRY_VOID(send(payments, true));
     TRY_VOID(check(due));

@@ -47,12 +47,7 @@ Outcome<void> write_user_details(sql::Database& database, const User& user) {
     return add_current_email(database, user);
 }
 
-}  // namespace
-
-Outcome<std::vector<EmailHolder>> find_email_holders(sql::Database& database,
-                                                     const std::string& email) {
-    static const std::string QUERY = select_users(EMAIL_HOLDERS);
-    TRY(const auto rows, database.run(QUERY, {email}));
+std::vector<EmailHolder> holders_in(const std::vector<sql::Row>& rows) {
     std::vector<EmailHolder> out;
     for (const sql::Row& row : rows) {
         const std::string state = row.text(USER_COLUMN_COUNT);
@@ -64,8 +59,7 @@ Outcome<std::vector<EmailHolder>> find_email_holders(sql::Database& database,
     return out;
 }
 
-Outcome<Payee> find_payee(sql::Database& database, std::string_view email) {
-    TRY(auto holders, find_email_holders(database, normalize_email(email)));
+Outcome<Payee> payee_among(std::vector<EmailHolder> holders) {
     if (holders.empty()) {
         return Err(Error(USER_NOT_FOUND, "no active user has this email address"));
     }
@@ -85,6 +79,35 @@ Outcome<Payee> find_payee(sql::Database& database, std::string_view email) {
     }
     return Payee{.user = std::move(first.user),
                  .is_former_address = first.state == EmailState::former};
+}
+
+}  // namespace
+
+Outcome<std::vector<EmailHolder>> find_email_holders(sql::Database& database,
+                                                     const std::string& email) {
+    static const std::string QUERY = select_users(EMAIL_HOLDERS);
+    TRY(const auto rows, database.run(QUERY, {email}));
+    return holders_in(rows);
+}
+
+Outcome<Payee> find_payee(sql::Database& database, std::string_view email) {
+    TRY(auto holders, find_email_holders(database, normalize_email(email)));
+    return payee_among(std::move(holders));
+}
+
+Outcome<std::vector<Outcome<Payee>>> find_payees(sql::Database& database,
+                                                 std::span<const std::string_view> emails) {
+    sql::Executions keys;
+    for (const std::string_view email : emails) {
+        keys.push_back({normalize_email(email)});
+    }
+    TRY(const auto found, database.run_each(select_users(EMAIL_HOLDERS), std::move(keys)));
+    std::vector<Outcome<Payee>> out;
+    out.reserve(found.size());
+    for (const std::vector<sql::Row>& rows : found) {
+        out.push_back(payee_among(holders_in(rows)));
+    }
+    return out;
 }
 
 Outcome<std::vector<DuplicateGroup>> list_duplicates(sql::Database& database,

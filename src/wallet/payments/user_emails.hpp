@@ -27,6 +27,9 @@ struct Payee {
 /// address counts only while it is no user's current one. Fails with USER_NOT_FOUND,
 /// ACCOUNT_DISABLED or AMBIGUOUS_EMAIL.
 [[nodiscard]] Outcome<Payee> find_payee(sql::Database& database, std::string_view email);
+/// Returns the result of find_payee() for each address, with one round trip to the database.
+[[nodiscard]] Outcome<std::vector<Outcome<Payee>>> find_payees(
+    sql::Database& database, std::span<const std::string_view> emails);
 
 /// Active accounts that have the same address, which suggests that they belong to one person.
 struct DuplicateGroup {

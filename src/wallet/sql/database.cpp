@@ -2,6 +2,14 @@
 
 namespace otento::sql {
 
+DbResult<std::vector<ExecutionResults>> Database::run_together(std::vector<Statement> statements) {
+    std::vector<ExecutionResults> out;
+    for (Statement& statement : statements) {
+        TRY(out.emplace_back(), run_each(statement.text, std::move(statement.executions)));
+    }
+    return out;
+}
+
 DbResult<void> Database::begin() {
     // SQLite's IMMEDIATE takes the write lock at the start, so a transaction that has already read
     // cannot fail later when it first writes.

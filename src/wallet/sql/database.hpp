@@ -26,6 +26,7 @@ class Row {
     /// Returns the column with this zero-based index as an integer. NULL and text are returned as
     /// 0.
     [[nodiscard]] int64_t number(size_t column) const;
+    [[nodiscard]] size_t size() const noexcept { return values_.size(); }
 
   private:
     std::vector<Value> values_;
@@ -33,6 +34,15 @@ class Row {
 
 /// The lists of values with which Database::run_each() executes a statement.
 using Executions = std::vector<std::vector<Value>>;
+
+/// The rows of each execution of a statement.
+using ExecutionResults = std::vector<std::vector<Row>>;
+
+/// A statement and the values of each of its executions.
+struct Statement {
+    std::string_view text{};
+    Executions executions{};
+};
 
 /// An error reported by the database.
 struct Failure {
@@ -64,10 +74,19 @@ class Database {
     /// transaction.
     [[nodiscard]] virtual DbResult<std::vector<std::vector<Row>>> run_each(
         std::string_view statement, Executions executions) = 0;
+    /// Calls run_each() for each statement in order, with one round trip to PostgreSQL for all.
+    [[nodiscard]] virtual DbResult<std::vector<ExecutionResults>> run_together(
+        std::vector<Statement> statements);
     /// Like run_each(), for changes inside a transaction whose rows are not needed. PostgreSQL
     /// receives them with the next statement or the commit, which then reports their errors.
     [[nodiscard]] virtual DbResult<void> write_each(std::string_view statement,
                                                     Executions executions) = 0;
+    /// Like write_each(), for an INSERT or UPDATE in which no execution reads or writes a row that
+    /// another one writes. PostgreSQL can then run them as one statement (see set_statement.hpp).
+    [[nodiscard]] virtual DbResult<void> write_distinct(std::string_view statement,
+                                                        Executions executions) {
+        return write_each(statement, std::move(executions));
+    }
     /// Chooses whether commits wait for the disk, which is the default. If they do not, a power
     /// failure can undo the latest transactions, but never a part of one.
     [[nodiscard]] virtual DbResult<void> set_durable(bool durable) = 0;

@@ -1,6 +1,8 @@
 // The PostgreSQL backend. This is the only file that includes libpq.
 #include <wallet/sql/postgres.hpp>
 
+#include <wallet/sql/set_statement.hpp>
+
 #include <fmt/format.h>
 #include <libpq-fe.h>
 #include <poll.h>
@@ -20,11 +22,16 @@ namespace {
 constexpr std::array<std::string_view, 3> ALREADY_EXISTS_STATES{"23505", "42P07", "42710"};
 /// The PostgreSQL type OIDs of int8, int2 and int4.
 constexpr std::array<Oid, 3> INTEGER_TYPES{20, 21, 23};
+constexpr Oid TEXT_TYPE = 25;
 
 using PgResult = std::unique_ptr<PGresult, decltype(&PQclear)>;
 
 /// The most statements that one connection keeps prepared.
 constexpr size_t PREPARED_MAX = 512;
+/// The number of executions from which one statement for arrays is cheaper.
+constexpr size_t SET_EXECUTIONS_MIN = 4;
+/// The most executions in one such statement. An UPDATE searches the array of keys for each row.
+constexpr size_t SET_EXECUTIONS_MAX = 250;
 
 /// The settings of each session. The timeouts apply only if the server, the role and the URL set
 /// none. A prepared statement keeps its plan until the table is analyzed again, so a sequential
@@ -71,7 +78,31 @@ class Parameters {
 struct PipelineStep {
     std::string text{};
     Executions executions{};
+    bool distinct = false;  ///< True if the step comes from write_distinct().
 };
+
+/// A statement that the server has parsed.
+struct Prepared {
+    std::string name{};
+    /// The results of set_statement() without and with `distinct`, once they have been needed.
+    std::optional<std::array<std::optional<std::string>, 2>> set_forms{};
+};
+
+/// How a step is sent.
+struct SentStep {
+    std::string name{};  ///< The name of the prepared statement, or empty.
+    /// If it is not empty, each of these executions replaces SET_EXECUTIONS_MAX of the step's.
+    Executions arrays{};
+};
+
+Executions arrays_for(std::span<const std::vector<Value>> executions) {
+    Executions out;
+    for (size_t first = 0; first < executions.size(); first += SET_EXECUTIONS_MAX) {
+        out.push_back(column_arrays(
+            executions.subspan(first, std::min(SET_EXECUTIONS_MAX, executions.size() - first))));
+    }
+    return out;
+}
 
 class Postgres final : public Database {
   public:
@@ -86,49 +117,67 @@ class Postgres final : public Database {
     }
 
     DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
-        Parameters parameters;
-        TRY_VOID(parameters.assign(values));
+        if (text == "BEGIN") {
+            TRY_VOID(ensure_connected());
+            begin_unsent_ = true;
+            return std::vector<Row>{};
+        }
         // A savepoint sends all earlier writes, so a rollback covers every write that is unsent.
         if (text.starts_with("ROLLBACK")) {
             unsent_.clear();
+            if (std::exchange(begin_unsent_, false)) {
+                return std::vector<Row>{};
+            }
         }
-        if (!unsent_.empty()) {
-            TRY(auto results, run_pipeline({std::string(text), {std::move(values)}}));
-            return std::move(results.front());
-        }
-        TRY_VOID(ensure_connected());
-        auto rows = execute(text, parameters);
-        // A statement that changes nothing can be repeated if the connection broke under it.
-        if (!rows && !in_transaction() && PQstatus(connection_) != CONNECTION_OK &&
-            changes_nothing(text)) {
-            TRY_VOID(ensure_connected());
-            return execute(text, parameters);
-        }
-        return rows;
+        Executions one(1);
+        one.front() = std::move(values);
+        TRY(auto results, run_each(text, std::move(one)));
+        return std::move(results.front());
     }
 
-    DbResult<std::vector<std::vector<Row>>> run_each(std::string_view text,
-                                                     Executions executions) override {
-        if (executions.size() > 1) {
-            TRY_VOID(check_values(executions));
-            TRY_VOID(ensure_connected());
-            return run_pipeline({std::string(text), std::move(executions)});
+    DbResult<ExecutionResults> run_each(std::string_view text, Executions executions) override {
+        std::vector<Statement> one;
+        one.push_back({text, std::move(executions)});
+        TRY(auto results, run_together(std::move(one)));
+        return std::move(results.front());
+    }
+
+    DbResult<std::vector<ExecutionResults>> run_together(
+        std::vector<Statement> statements) override {
+        for (Statement& statement : statements) {
+            TRY_VOID(check_values(statement.executions));
         }
-        std::vector<std::vector<Row>> out;
-        if (!executions.empty()) {
-            TRY(auto rows, run(text, std::move(executions.front())));
-            out.push_back(std::move(rows));
+        if (std::ranges::all_of(statements, &Executions::empty, &Statement::executions)) {
+            return std::vector<ExecutionResults>(statements.size());
         }
-        return out;
+        TRY_VOID(ensure_connected());
+        const bool starts_transaction = begin_unsent_;
+        std::vector<PipelineStep> steps = std::exchange(unsent_, {});
+        // If the connection breaks, the server discards a transaction that was not committed.
+        bool repeatable = starts_transaction || !in_transaction();
+        for (Statement& statement : statements) {
+            repeatable = repeatable && (starts_transaction ? statement.text != "COMMIT"
+                                                           : is_query(statement.text));
+            steps.push_back({std::string(statement.text), std::move(statement.executions)});
+        }
+        auto results = run_pipeline(steps);
+        if (!results && repeatable && PQstatus(connection_) != CONNECTION_OK) {
+            TRY_VOID(reconnect());
+            begin_unsent_ = starts_transaction;
+            results = run_pipeline(steps);
+        }
+        if (results) {
+            results->erase(results->begin(), results->end() - std::ssize(statements));
+        }
+        return results;
     }
 
     DbResult<void> write_each(std::string_view text, Executions executions) override {
-        ASSERT(in_transaction());
-        TRY_VOID(check_values(executions));
-        if (!executions.empty()) {
-            unsent_.push_back({std::string(text), std::move(executions)});
-        }
-        return {};
+        return queue_write({std::string(text), std::move(executions)});
+    }
+
+    DbResult<void> write_distinct(std::string_view text, Executions executions) override {
+        return queue_write({std::string(text), std::move(executions), true});
     }
 
     DbResult<void> set_durable(bool durable) override {
@@ -139,9 +188,18 @@ class Postgres final : public Database {
     Dialect dialect() const noexcept override { return Dialect::postgres; }
 
   private:
-    static bool changes_nothing(std::string_view text) {
+    DbResult<void> queue_write(PipelineStep step) {
+        ASSERT(in_transaction());
+        TRY_VOID(check_values(step.executions));
+        if (!step.executions.empty()) {
+            unsent_.push_back(std::move(step));
+        }
+        return {};
+    }
+
+    static bool is_query(std::string_view text) {
         text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \n")));
-        return text.starts_with("SELECT") || text == "BEGIN";
+        return text.starts_with("SELECT");
     }
 
     static DbResult<void> check_values(Executions& executions) {
@@ -171,44 +229,74 @@ class Postgres final : public Database {
             PQpipelineStatus(connection_) == PQ_PIPELINE_OFF && ::poll(&socket, 1, 0) <= 0) {
             return {};
         }
+        return reconnect();
+    }
+
+    DbResult<void> reconnect() {
         prepared_.clear();
         PQreset(connection_);
         return PQstatus(connection_) == CONNECTION_OK ? configure_session()
                                                       : Err(failure_of(nullptr));
     }
 
-    /// Returns the name under which `text` is prepared, or an empty string if the cache is full.
-    DbResult<std::string> prepare(std::string_view text) {
+    /// Returns the prepared form of `text`, or null if the cache is full.
+    DbResult<Prepared*> prepare(const std::string& text) {
         if (const auto known = prepared_.find(text); known != prepared_.end()) {
-            return known->second;
+            return &known->second;
         }
         if (prepared_.size() >= PREPARED_MAX) {
-            return std::string();
+            return nullptr;
+        }
+        // An error in the statement must abort the transaction, so that must have started.
+        if (std::exchange(begin_unsent_, false)) {
+            TRY_VOID(rows_of({PQexec(connection_, "BEGIN"), PQclear}));
         }
         std::string name = fmt::format("s{}", prepared_.size());
         TRY_VOID(
-            rows_of({PQprepare(connection_, name.c_str(), std::string(text).c_str(), 0, nullptr),
-                     PQclear}));
-        prepared_.emplace(text, name);
-        return name;
+            rows_of({PQprepare(connection_, name.c_str(), text.c_str(), 0, nullptr), PQclear}));
+        return &prepared_.emplace(text, Prepared{.name = std::move(name)}).first->second;
     }
 
-    DbResult<std::vector<Row>> execute(std::string_view text, const Parameters& parameters) {
-        // Statements without values include schema changes, which run only once.
-        TRY(const std::string name,
-            parameters.size() == 0 ? DbResult<std::string>(std::string()) : prepare(text));
-        const PgResult result(
-            name.empty() ? PQexecParams(connection_, std::string(text).c_str(), parameters.size(),
-                                        nullptr, parameters.data(), nullptr, nullptr, 0)
-                         : PQexecPrepared(connection_, name.c_str(), parameters.size(),
-                                          parameters.data(), nullptr, nullptr, 0),
-            PQclear);
-        // PostgreSQL accepts COMMIT for a transaction in which a statement failed, and rolls back.
-        if (text == "COMMIT" && result &&
-            std::string_view(PQcmdStatus(result.get())) == "ROLLBACK") {
-            return Err(Failure{.text = "database error: the transaction was aborted; retry it"});
+    /// Asks the server for the types of a statement's parameters, and derives its forms for arrays.
+    DbResult<void> find_set_forms(const std::string& text, Prepared& prepared) {
+        const PgResult description(PQdescribePrepared(connection_, prepared.name.c_str()), PQclear);
+        TRY_VOID(rows_of(description));
+        prepared.set_forms.emplace();
+        std::vector<std::string_view> types;
+        for (int i = 0; i < PQnparams(description.get()); ++i) {
+            const Oid type = PQparamtype(description.get(), i);
+            if (type != TEXT_TYPE && std::ranges::count(INTEGER_TYPES, type) == 0) {
+                return {};
+            }
+            types.emplace_back(type == TEXT_TYPE ? "text" : "bigint");
         }
-        return rows_of(result);
+        *prepared.set_forms = {set_statement(text, types, false), set_statement(text, types, true)};
+        return {};
+    }
+
+    /// Prepares a step. If it is sent as one statement for arrays, the result has their values.
+    DbResult<SentStep> prepare_step(const PipelineStep& step) {
+        // Other statements without values include schema changes, which run only once.
+        if (step.executions.empty() || (step.executions.front().empty() && !is_query(step.text))) {
+            return SentStep{};
+        }
+        TRY(Prepared* const prepared, prepare(step.text));
+        if (prepared == nullptr) {
+            return SentStep{};
+        }
+        if (step.executions.size() >= SET_EXECUTIONS_MIN) {
+            if (!prepared->set_forms) {
+                TRY_VOID(find_set_forms(step.text, *prepared));
+            }
+            if (const auto& text = (*prepared->set_forms)[step.distinct ? 1 : 0]) {
+                TRY(const Prepared* const for_arrays, prepare(*text));
+                if (for_arrays != nullptr) {
+                    return SentStep{.name = for_arrays->name,
+                                    .arrays = arrays_for(step.executions)};
+                }
+            }
+        }
+        return SentStep{.name = prepared->name};
     }
 
     /// Queues one execution in the pipeline. `name` is empty if the statement is not prepared.
@@ -223,42 +311,62 @@ class Postgres final : public Database {
                                                    one.data(), nullptr, nullptr, 0)) == 1;
     }
 
-    /// Sends the unsent writes and `last` before it reads the first result (libpq's pipeline mode).
-    /// Returns the rows of each execution of `last`. The server skips everything after an error.
-    DbResult<std::vector<std::vector<Row>>> run_pipeline(PipelineStep last) {
-        const size_t wanted = last.executions.size();
-        std::vector<PipelineStep> steps = std::exchange(unsent_, {});
-        steps.push_back(std::move(last));
-        std::vector<std::string> names(steps.size());
-        for (size_t i = 0; i < steps.size(); ++i) {
-            if (!steps[i].executions.front().empty()) {
-                TRY(names[i], prepare(steps[i].text));
-            }
+    /// Returns the rows of the pipeline's next execution. Keeps the first error in `failure`.
+    std::vector<Row> receive(std::optional<Failure>& failure, bool is_commit = false) {
+        const PgResult result(PQgetResult(connection_), PQclear);
+        auto rows = rows_of(result);
+        PQclear(PQgetResult(connection_));  // A null pointer ends each execution's results.
+        // PostgreSQL accepts COMMIT for a transaction in which a statement failed, and rolls back.
+        if (rows && is_commit && std::string_view(PQcmdStatus(result.get())) == "ROLLBACK") {
+            rows = Err(Failure{.text = "database error: the transaction was aborted; retry it"});
         }
-        size_t count = 0;
-        bool sent = PQenterPipelineMode(connection_) == 1;
+        if (!rows && !failure) {
+            failure = rows.error();
+        }
+        return rows ? *std::move(rows) : std::vector<Row>{};
+    }
+
+    /// Sends all steps before it reads the first result (libpq's pipeline mode). The server skips
+    /// everything after an error.
+    DbResult<std::vector<ExecutionResults>> run_pipeline(std::vector<PipelineStep>& steps) {
+        std::vector<SentStep> forms;
+        for (const PipelineStep& step : steps) {
+            TRY(forms.emplace_back(), prepare_step(step));
+        }
+        const bool begins = std::exchange(begin_unsent_, false);
+        std::vector<Value> no_values;
+        bool sent =
+            PQenterPipelineMode(connection_) == 1 && (!begins || send("", "BEGIN", no_values));
         for (size_t i = 0; i < steps.size(); ++i) {
-            for (std::vector<Value>& values : steps[i].executions) {
-                sent = sent && send(names[i], steps[i].text, values);
-                ++count;
+            for (std::vector<Value>& values :
+                 forms[i].arrays.empty() ? steps[i].executions : forms[i].arrays) {
+                sent = sent && send(forms[i].name, steps[i].text, values);
             }
         }
         if (!sent || PQpipelineSync(connection_) != 1) {
             return Err(failure_of(nullptr));
         }
-        std::vector<std::vector<Row>> out;
         std::optional<Failure> failure;
-        for (size_t i = 0; i < count && PQstatus(connection_) == CONNECTION_OK; ++i) {
-            auto rows = rows_of({PQgetResult(connection_), PQclear});
-            PQclear(PQgetResult(connection_));  // A null pointer ends each execution's results.
-            if (rows && i + wanted >= count) {
-                out.push_back(*std::move(rows));
-            } else if (!rows && !failure) {
-                failure = std::move(rows).error();
+        if (begins) {
+            receive(failure);
+        }
+        std::vector<ExecutionResults> out;
+        for (size_t i = 0; i < steps.size(); ++i) {
+            ExecutionResults& results = out.emplace_back(steps[i].executions.size());
+            if (forms[i].arrays.empty()) {
+                std::ranges::generate(results,
+                                      [&] { return receive(failure, steps[i].text == "COMMIT"); });
+                continue;
+            }
+            for (size_t first = 0; first < results.size(); first += SET_EXECUTIONS_MAX) {
+                for (Row& row : receive(failure)) {
+                    const auto execution = static_cast<size_t>(row.number(row.size() - 1));
+                    results.at(first + execution - 1).push_back(std::move(row));
+                }
             }
         }
         PQclear(PQgetResult(connection_));  // The result of the synchronization point.
-        if (PQexitPipelineMode(connection_) != 1 || failure || out.size() != wanted) {
+        if (PQexitPipelineMode(connection_) != 1 || failure) {
             return Err(failure ? *std::move(failure) : failure_of(nullptr));
         }
         return out;
@@ -292,6 +400,7 @@ class Postgres final : public Database {
 
     static Row row_of(const PGresult* result, int row) {
         std::vector<Value> out;
+        out.reserve(static_cast<size_t>(PQnfields(result)));
         for (int column = 0; column < PQnfields(result); ++column) {
             const std::string_view text(PQgetvalue(result, row, column),
                                         static_cast<size_t>(PQgetlength(result, row, column)));
@@ -308,9 +417,10 @@ class Postgres final : public Database {
 
     PGconn* connection_;
     bool durable_ = true;
+    bool begin_unsent_ = false;         ///< True if BEGIN waits for the next statement.
     std::vector<PipelineStep> unsent_;  ///< The writes that wait for the next statement.
-    /// The names of the prepared statements, by their text.
-    std::map<std::string, std::string, std::less<>> prepared_;
+    /// The prepared statements, by their text.
+    std::map<std::string, Prepared, std::less<>> prepared_;
 };
 
 }  // namespace
