@@ -32,11 +32,12 @@ constexpr std::string_view SELECT_QUEUED_LINES = R"(
     ORDER BY o.position LIMIT $2)";
 
 // Appending '' keeps the database from reading all lines of the run through their primary key.
+// With EXISTS instead of LIMIT, PostgreSQL would first read all queued lines into a hash table.
 constexpr std::string_view SELECT_PENDING_LINE = R"(
     SELECT 1 FROM payroll_runs r
     WHERE r.batch = $1 AND CASE
-        WHEN EXISTS (SELECT 1 FROM admin_operations
-                     WHERE state <> 'created' AND state = 'queued' AND event = r.event) THEN TRUE
+        WHEN (SELECT 1 FROM admin_operations
+              WHERE state <> 'created' AND state = 'queued' AND event = r.event LIMIT 1) = 1 THEN TRUE
         ELSE EXISTS (SELECT 1 FROM payments p CROSS JOIN admin_operations o
                      WHERE p.state = 'sending' AND p.signer = 'office' AND o.payment = p.id
                        AND o.event || '' = r.event) END)";

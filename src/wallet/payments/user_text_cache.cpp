@@ -9,6 +9,28 @@
 namespace otento::payments {
 namespace {
 
+constexpr size_t USERS_PER_GROUP = 16;
+constexpr unsigned TRIGRAM_HASH_BITS = 15;
+
+/// Returns the hash of the three bytes of `text` that start at `at`.
+size_t trigram_at(std::string_view text, size_t at) {
+    uint32_t bytes = 0;
+    std::memcpy(&bytes, text.data() + at, 3);
+    return (bytes * 0x9e3779b1u) >> (32 - TRIGRAM_HASH_BITS);
+}
+
+/// Returns the shortest list of groups that has every match of `form`, or null if `form` is too
+/// short for the index.
+const std::vector<uint32_t>* candidate_groups(const std::vector<std::vector<uint32_t>>& index,
+                                              std::string_view form) {
+    const std::vector<uint32_t>* out = nullptr;
+    for (size_t at = 0; at + 3 <= form.size(); ++at) {
+        const std::vector<uint32_t>& groups = index[trigram_at(form, at)];
+        out = out == nullptr || groups.size() < out->size() ? &groups : out;
+    }
+    return out;
+}
+
 bool is_before(const UserPosition& left, const UserPosition& right) {
     return std::tie(left.sort_key, left.id) < std::tie(right.sort_key, right.id);
 }
@@ -31,7 +53,15 @@ Outcome<std::shared_ptr<const UserTextCache::Snapshot>> UserTextCache::current(
     }
     std::ranges::sort(users, is_before, &std::pair<UserPosition, std::string>::first);
     auto fresh = std::make_shared<Snapshot>(Snapshot{.revision = std::move(revision)});
+    fresh->groups_by_trigram.resize(size_t{1} << TRIGRAM_HASH_BITS);
     for (auto& [position, text] : users) {
+        const auto group = static_cast<uint32_t>(fresh->entries.size() / USERS_PER_GROUP);
+        for (size_t at = 0; at + 3 <= text.size(); ++at) {
+            std::vector<uint32_t>& groups = fresh->groups_by_trigram[trigram_at(text, at)];
+            if (groups.empty() || groups.back() != group) {
+                groups.push_back(group);
+            }
+        }
         // No search text contains a NUL byte, so a match cannot span two users.
         fresh->texts.append(text).push_back('\0');
         fresh->entries.push_back({.position = std::move(position), .end = fresh->texts.size()});
@@ -47,17 +77,30 @@ Outcome<std::vector<UserPosition>> UserTextCache::find(sql::Database& database,
     const std::vector<Entry>& entries = snapshot->entries;
     const std::string& texts = snapshot->texts;
     std::vector<UserPosition> out;
-    auto next = std::ranges::upper_bound(entries, after, is_before, &Entry::position);
-    while (next != entries.end() && out.size() < limit) {
-        const size_t start = next == entries.begin() ? 0 : std::prev(next)->end;
+    const std::vector<uint32_t>* const groups = candidate_groups(snapshot->groups_by_trigram, form);
+    auto next = static_cast<size_t>(
+        std::ranges::upper_bound(entries, after, is_before, &Entry::position) - entries.begin());
+    while (next < entries.size() && out.size() < limit) {
+        size_t end = entries.size();
+        if (groups != nullptr) {
+            const auto group = std::ranges::lower_bound(*groups, next / USERS_PER_GROUP);
+            if (group == groups->end()) {
+                break;
+            }
+            next = std::max(next, *group * USERS_PER_GROUP);
+            end = std::min(end, (*group + 1) * USERS_PER_GROUP);
+        }
+        const size_t start = next == 0 ? 0 : entries[next - 1].end;
         const auto* const match = static_cast<const char*>(
-            memmem(texts.data() + start, texts.size() - start, form.data(), form.size()));
+            memmem(texts.data() + start, entries[end - 1].end - start, form.data(), form.size()));
         if (match == nullptr) {
-            break;
+            next = end;
+            continue;
         }
         const auto offset = static_cast<size_t>(match - texts.data());
-        next = std::ranges::upper_bound(next, entries.end(), offset, {}, &Entry::end);
-        out.push_back((next++)->position);
+        const auto found = std::ranges::upper_bound(entries, offset, {}, &Entry::end);
+        out.push_back(found->position);
+        next = static_cast<size_t>(found - entries.begin()) + 1;
     }
     return out;
 }

@@ -34,6 +34,9 @@ class UserTextCache {
         std::string revision{};
         std::vector<Entry> entries{};
         std::string texts{};
+        /// For each hash of three consecutive bytes, the groups of entries whose texts contain
+        /// such bytes, in ascending order. A group is USERS_PER_GROUP consecutive entries.
+        std::vector<std::vector<uint32_t>> groups_by_trigram{};
     };
     [[nodiscard]] Outcome<std::shared_ptr<const Snapshot>> current(sql::Database& database);
 

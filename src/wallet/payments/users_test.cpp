@@ -199,6 +199,25 @@ TEST_F(UsersTest, trusts_only_the_proven_addresses_of_an_earlier_release) {
     EXPECT_EQ(log_in({.subject = "l", .email = "listed@x", .email_verified = true})->id, "listed");
 }
 
+TEST_F(UsersTest, finds_every_inner_part_of_a_name_among_many_users) {
+    std::vector<std::string> names;
+    for (unsigned i = 0; i < 100; ++i) {
+        names.push_back(fmt::format("z{:05}", i * 7'919 % 10'007));
+        imported(names.back(), names.back() + "@x");
+    }
+    for (const std::string& name : names) {
+        for (const std::string& part : {name.substr(4), name.substr(3), name.substr(2)}) {
+            Names expected;
+            for (const std::string& other : names) {
+                if (other.contains(part)) {
+                    expected.insert(other);
+                }
+            }
+            EXPECT_EQ(found(part), expected) << part;
+        }
+    }
+}
+
 TEST_F(UsersTest, searches_names_as_users_type_them) {
     imported("若葉\u3000光太", "k1@example.com");
     imported("Élodie Érable", "elodie.erable@example.com");
