@@ -140,15 +140,17 @@ ToolResult<std::unique_ptr<SnapshotThread>> start_snapshots(const config::ToolOp
 }
 
 /// @param snapshots  May be null.
+/// @param once       If true, a snapshot is written only at the end. An earlier one would keep that
+///     one from being due, and a restore would have to execute the blocks in between.
 int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter,
-                 SnapshotThread* snapshots) {
+                 SnapshotThread* snapshots, bool once) {
     while (!stop_wanted()) {
         const Status& status = archiver.step();
         if (stop_wanted()) {
             break;  // Do not report a request that our own shutdown has aborted.
         }
         reporter.report(status);
-        if (snapshots != nullptr) {
+        if (snapshots != nullptr && !once) {
             snapshots->update(status);
         }
         switch (status.state) {
@@ -313,7 +315,7 @@ int run_archive(const config::CommandLine& line) {
     if (!publisher) {
         return report_failure(publisher.error(), tool.json);
     }
-    int code = run_archiver(archiver, reporter, snapshots->get());
+    int code = run_archiver(archiver, reporter, snapshots->get(), tool.once);
     if (*publisher) {
         code = finish_publisher(**publisher, archiver.status(), code);
     }

@@ -3,7 +3,7 @@
 // With `--dir DIR`, the chains are kept there and reused by later runs.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Cluster, ROOT, call, check, freePorts, parseOptions, until } from '../../e2e/lib.mjs';
@@ -79,6 +79,8 @@ try {
         await cluster.up(...existsSync(join(cluster.dir, 'cluster.json')) ? [] : ['--any-ports', '--nodes', '1']);
         await load(cluster, transactions);
         await run(options.otento, ['archive', '--once', '--from', cluster.nodes[0].datadir, '--to', archive]);
+        const snapshots = readdirSync(join(archive, 'snapshots')).map((name) => parseInt(name, 10));
+        check(options.dir || new Set(snapshots).size === 1, 'the archiver has written one snapshot, at its last block');
     }
     // The chains take turns, so that a change in the machine's load affects both.
     for (let i = 0; i < options.runs; i++) {
