@@ -39,6 +39,8 @@ ToolResult<void> print_archive_head(archive::ObjectStore& store, bool json) {
     if (!catalog) {
         if (json) {
             print_head_json(std::nullopt, {});
+        } else {
+            fmt::print(stderr, "{} has no archive\n", store.name());
         }
         return {};
     }

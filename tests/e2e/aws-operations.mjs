@@ -161,6 +161,13 @@ const SCENARIOS = {
             const { number, hash } = blockObject(blocks.at(-1));
             assert.equal((await call(account.balancer.url, 'eth_getBlockByNumber', [number, false])).hash, hash);
         });
+        step("a genesis file with another chain ID does not change the ledger's", async () => {
+            const bucket = await operations.delete();
+            await account.shell('otento genesis --chainid 999 > other.json; aws s3 cp other.json s3://$FILES/genesis.json');
+            await operations.createFromArchive(bucket);
+            assert.equal(Number(await call(account.balancer.url, 'eth_chainId')), operations.payer.chainId);
+            assert.match((await operations.warnings()).join('\n'), /has chain ID 999/);
+        });
         step('a wrong RestoreBlock is reported, and the operator then restores the archive', async () => {
             await operations.createWithWrongBlock(await operations.delete());
         });

@@ -146,6 +146,21 @@ describe('genesis file', CONCURRENT, () => {
         await assert.rejects(node.transact(await large(2)), /oversized data/);
     });
 
+    it('does not start a chain that has blocks with another chain ID', async (t) => {
+        const workspace = new Workspace(t);
+        const node = await workspace.createNode(quorumGenesis());
+        node.writeList('static-nodes.json', [node.enode]);
+        node.start();
+        await node.waitUntilReady();
+        await node.transact(await signed(0, PLAIN));
+        await node.stop();
+        node.start('--genesis', workspace.write('other.json', quorumGenesis({ chainId: 999 })));
+        assertRejected(await node.waitForExit(), /cannot use --genesis .*mismatching chain ID/);
+        node.start();
+        await node.waitUntilReady();
+        assert.equal(await node.call('eth_chainId'), '0xa');
+    });
+
     it('reports an unsupported rule for a new data directory and for an existing one', async (t) => {
         const workspace = new Workspace(t);
         const unsupported = quorumGenesis({ yoloV3Block: 5 });

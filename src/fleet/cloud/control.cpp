@@ -68,6 +68,8 @@ std::string to_json(const TaskReport& report) {
     out.key("reason").string(report.reason);
     out.key("request").string(report.request);
     out.key("problem").string(report.problem);
+    out.key("missingBlocks").number(report.missing_blocks);
+    out.key("warning").string(report.warning);
     return out.end_object().take();
 }
 
@@ -88,7 +90,9 @@ Result<TaskReport, std::string> read_report(std::string json) {
                       .disk_percent = number_of<uint64_t>(root, "diskPercent"),
                       .reason = std::string(text_of(root, "reason")),
                       .request = std::string(text_of(root, "request")),
-                      .problem = std::string(text_of(root, "problem"))};
+                      .problem = std::string(text_of(root, "problem")),
+                      .missing_blocks = number_of<uint64_t>(root, "missingBlocks"),
+                      .warning = std::string(text_of(root, "warning"))};
 }
 
 std::string to_json(const OperatorRequest& request) {

@@ -46,6 +46,8 @@ struct TaskReport {
     std::string reason{};   ///< Why the node is ready or not.
     std::string request{};  ///< ID of the last request that the task has finished or given up.
     std::string problem{};  ///< Why the last restore or recovery failed. Empty if it did not.
+    uint64_t missing_blocks = 0;  ///< The number of old blocks that the node has yet to fetch.
+    std::string warning{};  ///< A mistake in the task's settings that it works around, or empty.
     friend bool operator==(const TaskReport&, const TaskReport&) = default;
 };
 [[nodiscard]] std::string to_json(const TaskReport& report);

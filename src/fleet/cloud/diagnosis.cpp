@@ -37,8 +37,10 @@ std::vector<std::string> warnings_of(const std::vector<Reporter>& reporters) {
             out.push_back(fmt::format("The disk of task {} is {} % full. Raise StorageGiB.",
                                       task->id, report->disk_percent));
         }
-        if (!report->problem.empty()) {
-            out.push_back(fmt::format("Task {} reports: {}", task->id, report->problem));
+        for (const std::string& text : {report->problem, report->warning}) {
+            if (!text.empty()) {
+                out.push_back(fmt::format("Task {} reports: {}", task->id, text));
+            }
         }
         const bool works = report->phase == Phase::in_sync && report->voter && report->voters >= 3;
         if (works && ++voters_by_zone[task->zone] == (report->voters + 1) / 2) {
@@ -46,6 +48,14 @@ std::vector<std::string> warnings_of(const std::vector<Reporter>& reporters) {
                 fmt::format("The loss of zone {} would end the majority. Give Subnets three zones.",
                             task->zone));
         }
+    }
+    const auto has_history = [](const Reporter& one) {
+        return one.report->phase == Phase::in_sync && one.report->missing_blocks == 0;
+    };
+    if (count_in(reporters, Phase::in_sync) != 0 && std::ranges::none_of(reporters, has_history)) {
+        out.emplace_back(
+            "No task has all old blocks yet, so requests for old data can fail with error 4444. If "
+            "the number of missing blocks does not fall, read the tasks' logs.");
     }
     return out;
 }

@@ -34,6 +34,13 @@ TEST(Diagnosis, is_healthy_only_if_all_desired_tasks_and_voters_serve) {
     EXPECT_EQ(diagnose(facts_of({ready, ready, ready, std::nullopt})).state, StackState::degraded);
 }
 
+TEST(Diagnosis, warns_if_no_task_has_all_old_blocks) {
+    TaskReport fetching = voter_report(Phase::in_sync);
+    fetching.missing_blocks = 5;
+    EXPECT_EQ(diagnose(facts_of({fetching, fetching, WAITING_REPORT})).warnings.size(), 1u);
+    EXPECT_TRUE(diagnose(facts_of({fetching, voter_report(Phase::in_sync)})).warnings.empty());
+}
+
 TEST(Diagnosis, offers_no_command_while_a_majority_may_still_run) {
     const TaskReport cut_off = voter_report(Phase::no_leader);
     const std::pair<StackFacts, StackState> cases[] = {

@@ -58,9 +58,9 @@ class StackClient {
             auto view = read();
             failures = view ? 0 : failures + 1;
             if (!view && (!bucket_ || failures == READ_FAILURES_MAX)) {
-                return stack_error(
-                    cloud::FLEET_STACK_UNREADABLE,
-                    fmt::format("cannot read the stack {}: {}", name_, view.error()));
+                return stack_error(cloud::FLEET_STACK_UNREADABLE,
+                                   fmt::format("cannot read the stack {} in {}: {}", name_,
+                                               region(), view.error()));
             }
             if (view && is_final(*view)) {
                 return view;
@@ -68,6 +68,9 @@ class StackClient {
             if (view && view->diagnosis.summary != printed) {
                 printed = view->diagnosis.summary;
                 fmt::print(stderr, "{}\n", printable(printed));
+                for (const std::string& command : view->diagnosis.commands) {
+                    fmt::print(stderr, "Next step: {}\n", printable(command));
+                }
             }
             if (!stop_.pause_ms(STACK_POLL_MS)) {
                 return Err(
@@ -84,9 +87,13 @@ class StackClient {
     }
 
   private:
+    [[nodiscard]] std::string region() const {
+        return aws::find_region(environment_).value_or("us-east-1");
+    }
+
     aws::Service service(const aws::ServiceName& name) {
         return {name,
-                {.region = aws::find_region(environment_).value_or("us-east-1"),
+                {.region = region(),
                  .endpoint = aws::find_endpoint(environment_, name),
                  .pause = stop_.pause_ms},
                 credentials_,
@@ -177,12 +184,15 @@ void print_stack(const StackView& view, bool json) {
     line(view.facts.archive ? fmt::format("Archive: block {}, hash {}", view.facts.archive->number,
                                           view.facts.archive->hash)
                             : "Archive: empty");
+    // A waiting node's own advice is for operators who start nodes by hand.
+    const bool all_lost = view.diagnosis.state == StackState::all_lost;
     for (const auto& [task, report] : view.facts.tasks) {
-        line(fmt::format(
-            "Task {} in {}{}: {}", task.id, task.zone, task.leaving ? " (stopping)" : "",
-            report ? fmt::format("{}, {}block {} ({})", to_string(report->phase),
-                                 report->voter ? "voter, " : "", report->head, report->reason)
-                   : "no recent report"));
+        line(fmt::format("Task {} in {}{}: {}", task.id, task.zone,
+                         task.leaving ? " (stopping)" : "",
+                         report ? fmt::format("{}, {}block {} ({})", to_string(report->phase),
+                                              report->voter ? "voter, " : "", report->head,
+                                              all_lost ? "waiting for a restore" : report->reason)
+                                : "no recent report"));
     }
     for (const std::string& warning : view.diagnosis.warnings) {
         line("Warning: " + warning);

@@ -103,7 +103,9 @@ class NodeTask {
         for (int tries = 0;; ++tries) {
             const auto document = aws_.genesis();
             if (document) {
-                return machine::replace_file(cloud::genesis_file(settings_), as_text(*document));
+                report_.warning = document->warning;
+                return machine::replace_file(cloud::genesis_file(settings_),
+                                             as_text(document->content));
             }
             if (tries % 6 == 0) {
                 print_task_line(document.error());
@@ -168,6 +170,7 @@ class NodeTask {
         report_.reason = is_restoring() ? "restoring the archive" : status_.reason;
         if (status) {
             report_.head = status_.head;
+            report_.missing_blocks = status_.missing_blocks;
         }
         // A node without an ID has been replaced by a recovery, or has not started yet.
         if (status_.raft_id != 0) {

@@ -1,6 +1,7 @@
 #include <fleet/fleet_commands/task_services.hpp>
 
 #include <common/base/printable.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/machine/process.hpp>
 
@@ -12,6 +13,14 @@ namespace otento::fleet_commands {
 namespace {
 
 constexpr size_t GENESIS_BYTES_MAX = size_t{1} << 30;
+
+/// Returns the chain ID of a genesis file, or 0 if it cannot be read. The node reports such a file.
+uint64_t chain_id_in(const Bytes& genesis) {
+    const auto document = jsonrpc::parse(std::string(as_text(genesis)),
+                                         {.values_max = 1u << 25, .bytes_max = GENESIS_BYTES_MAX});
+    const auto config = document ? document->root().find("config") : std::nullopt;
+    return config ? jsonrpc::number_of<uint64_t>(*config, "chainId") : 0;
+}
 
 }  // namespace
 
@@ -73,21 +82,34 @@ Result<std::optional<Bytes>, aws::Failure> TaskServices::download(const std::str
         .get(location->key, GENESIS_BYTES_MAX);
 }
 
-Result<Bytes, std::string> TaskServices::genesis() {
+Result<GenesisFile, std::string> TaskServices::genesis() {
     const auto given = download(settings_.genesis);
+    const auto archived = download(settings_.archive + "/genesis.json");
+    const bool has_archive = archived && *archived;
     if (given && *given) {
-        return **given;
+        if (!archived && archived.error().temporary) {
+            return Err("cannot read the archive's genesis file, and will retry: " +
+                       archived.error().text);
+        }
+        const uint64_t own = has_archive ? chain_id_in(**archived) : 0;
+        const uint64_t wanted = own == 0 ? 0 : chain_id_in(**given);
+        if (wanted == 0 || wanted == own) {
+            return GenesisFile{.content = **given};
+        }
+        std::string warning = fmt::format(
+            "{} has chain ID {}, but the ledger has {}, so this task uses the archive's genesis "
+            "file; upload the ledger's own file",
+            settings_.genesis, wanted, own);
+        print_task_line(warning);
+        return GenesisFile{.content = **archived, .warning = std::move(warning)};
     }
     // S3 reports a missing object as "access denied" to a role that may not list the bucket.
-    if (given || !given.error().temporary) {
-        const auto archived = download(settings_.archive + "/genesis.json");
-        if (archived && *archived) {
-            print_task_line(fmt::format(
-                "{} is missing or unreadable, so this task uses the archive's genesis file, which "
-                "lacks any forks that were scheduled later",
-                settings_.genesis));
-            return **archived;
-        }
+    if (has_archive && (given || !given.error().temporary)) {
+        print_task_line(fmt::format(
+            "{} is missing or unreadable, so this task uses the archive's genesis file, which "
+            "lacks any forks that were scheduled later",
+            settings_.genesis));
+        return GenesisFile{.content = **archived};
     }
     return Err(fmt::format(
         "waiting for the genesis file {}: create it with 'otento genesis' and upload it with 'aws "

@@ -29,6 +29,11 @@ struct PeerSurvey {
     std::string token{};
 };
 
+struct GenesisFile {
+    Bytes content{};
+    std::string warning{};  ///< Why the operator's file was rejected, or empty.
+};
+
 /// Makes each call once and with short timeouts, so that an unavailable service does not keep the
 /// supervisor from its other duties. The supervisor repeats a failed call later. Not thread-safe.
 class TaskServices {
@@ -37,8 +42,9 @@ class TaskServices {
     TaskServices(const cloud::TaskSettings& settings, aws::Environment environment);
 
     [[nodiscard]] Result<cloud::TaskIdentity, std::string> identity();
-    /// Returns the genesis file. If the operator's copy is missing, returns the archive's.
-    [[nodiscard]] Result<Bytes, std::string> genesis();
+    /// Returns the genesis file. If the operator's copy is missing or has another chain ID than the
+    /// archive, returns the archive's.
+    [[nodiscard]] Result<GenesisFile, std::string> genesis();
     /// Asks the nodes of `peers` which join token they accept. Prefers the token `presented`.
     [[nodiscard]] PeerSurvey survey(const std::vector<reconcile::Entry>& peers,
                                     const std::string& presented);

@@ -121,6 +121,11 @@ Result<void, std::string> ChainLoader::update_stored_genesis() {
         }
         const std::string problem = datadir::rule_change_problem(
             stored->config, genesis.config, loaded.chain->head()->block->header);
+        // Chains with different IDs can have the same genesis block, so only this check separates
+        // them.
+        if (!problem.empty() && stored->config.chain_id != genesis.config.chain_id) {
+            return Err(fmt::format("cannot use --genesis {}: {}", options.genesis, problem));
+        }
         if (!problem.empty()) {
             logger::warn(
                 "start",
