@@ -6,6 +6,7 @@
 //   --payroll      pays wages to all --people while the payments continue
 //   --entries N    adds N entries to the history, and then times each page and kind of payment
 //   --all          sets those of the above that are not given
+// --settle makes --entries wait until the wallet has derived the posts of those entries.
 // --fileKeys keeps the treasury key in the database instead of in SoftHSM or an emulated KMS, which take most of a payroll's time.
 // --blockTime sets the cluster's --raftblocktime, by default 5 as in `scripts/up --wallet`. At a steady rate,
 // a payment waits for half of it on average.
@@ -17,7 +18,7 @@ import { parseOptions, sleep, until } from '../../e2e/lib.mjs';
 import { Wallet, logInAs } from '../../e2e/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
 
-const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false, overload: 0, pages: 0, payroll: false, entries: 0, all: false, fileKeys: false, blockTime: 5 });
+const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false, overload: 0, pages: 0, payroll: false, entries: 0, settle: false, all: false, fileKeys: false, blockTime: 5 });
 if (options.all) Object.assign(options, { overload: options.overload || 4000, pages: options.pages || 5000, payroll: true, entries: options.entries || 20 * options.people });
 const tell = (what, figure) => console.log(`${what.padEnd(51)} ${figure}`);
 const table = (first, rows) => [first, ...rows].join('\r\n');
@@ -137,6 +138,9 @@ async function measureHistory(admin, payer, receiver) {
         SELECT 0, row_number() OVER (), id || i, CASE WHEN i % 4 = 0 THEN 'bonus' ELSE 'transfer' END, address, first, '0', '', 1
         FROM n, (SELECT id, address, coalesce(lag(address) OVER (ORDER BY id), address) AS first FROM people) pairs`);
     await wallet.serve();
+    // The wallet derives posts from the added bonuses once, as it does after an upgrade. Payments are slower meanwhile.
+    const hasPosts = async () => (await wallet.sql('SELECT count(*) FROM post_bonuses'))[0][0] >= options.people * Math.floor(perUser / 4);
+    if (options.settle) await until('the posts are derived', async () => await hasPosts() || sleep(2000), 900);
     const payment = { to: receiver.id, amount: '0.01', message: 'Thanks' };
     const reads = ['/api/me', '/api/history', '/api/feed', '/api/status', '/api/users?find=Payer', '/api/users?find=nomatch'].map((path) => [payer, path]);
     for (const [person, path, body] of [...reads, [admin, '/api/admin/users'], [admin, '/api/audit?limit=100'], [payer, '/api/payments', payment], [payer, '/api/bonuses', payment]]) {
