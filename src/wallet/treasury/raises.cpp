@@ -61,7 +61,7 @@ Outcome<std::vector<Raise>> read_waiting(sql::Database& database, const std::str
     for (const sql::Row& row : rows) {
         out.push_back({.user_id = row.text(0), .increase = stored_amount(row.text(1))});
     }
-    std::ranges::stable_sort(out, std::greater{}, &Raise::increase);
+    std::ranges::sort(out, std::greater{}, &Raise::increase);
     return out;
 }
 
