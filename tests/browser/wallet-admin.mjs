@@ -261,7 +261,12 @@ function reviewSteps() {
         await button('Try again').click();
         await page.getByRole('link', { name: /Proposal awaits approval/ }).waitFor();
         await page.waitForFunction(() => {
-            const isDrawn = (canvas) => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+            // Chromium logs a warning if one canvas is read repeatedly, so each check reads a copy.
+            const isDrawn = (canvas) => {
+                const copy = new globalThis.OffscreenCanvas(canvas.width, canvas.height).getContext('2d', { willReadFrequently: true });
+                copy.drawImage(canvas, 0, 0);
+                return copy.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+            };
             return [...globalThis.document.querySelectorAll('canvas')].filter(isDrawn).length === 4;
         });
         await button('Show as a table: Thanks by department').click();
