@@ -142,8 +142,8 @@ ToolResult<std::unique_ptr<SnapshotThread>> start_snapshots(const config::ToolOp
 /// @param snapshots  May be null.
 /// @param once       If true, a snapshot is written only at the end. An earlier one would keep that
 ///     one from being due, and a restore would have to execute the blocks in between.
-int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter,
-                 SnapshotThread* snapshots, bool once) {
+int run_archiver(archiver::Archiver& archiver, ArchiveReporter& reporter, SnapshotThread* snapshots,
+                 bool once) {
     while (!stop_wanted()) {
         const Status& status = archiver.step();
         if (stop_wanted()) {
