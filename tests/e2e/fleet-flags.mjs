@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { it } from 'node:test';
 import { TestFleet, fleetProgram } from './fleet/harness.mjs';
@@ -77,4 +78,21 @@ it('adopts a node that a killed host had started but not recorded', async (t) =>
     const { code, stdout } = await fleet.run('up');
     if (code !== 0) process.kill(before.pid, 'SIGKILL');  // Otherwise nothing would stop it.
     assert.equal(JSON.parse(stdout).nodes[0].pid, before.pid);
+});
+
+it('keeps the members of nodes whose peer ports another process has taken', async (t) => {
+    const fleet = new TestFleet(t);
+    const { nodes: before } = await fleet.up();
+    for (const count of [1, before.length]) {
+        await fleet.succeed('down');
+        const taken = fleet.stored().nodes.slice(0, count).map((node) => node.p2pPort);
+        for (const port of taken) {
+            // The port may already belong to another test, which has the same effect.
+            const other = createServer((socket) => socket.destroy()).on('error', () => {}).listen(port, '127.0.0.1');
+            t.after(() => other.close());
+        }
+        const { nodes } = await fleet.succeed('up');
+        assert.deepEqual(nodes.map((node) => [node.raftId, node.state]), before.map((node) => [node.raftId, 'in sync']));
+        assert.deepEqual(fleet.stored().nodes.filter((node) => taken.includes(node.p2pPort)), []);
+    }
 });

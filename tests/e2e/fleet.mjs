@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Wallet } from 'ethers';
 import WebSocket from 'ws';
-import { call, check, parseOptions, run, removeFolder, until } from './lib.mjs';
+import { call, check, freePorts, parseOptions, run, removeFolder, until } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 
 // For a longer run under more load, pass --clients 10 --writes 10000.
@@ -144,7 +144,8 @@ await suite('a local fleet under load', async () => {
 
     let nodes, balancer, clients, listener;
     step('`up` starts three nodes and a balancer', async () => {
-        ({ nodes, balancer } = await fleet('up', '--any-ports', '--drain-seconds', '2', '--binary', options.otento));
+        ({ nodes, balancer } = await fleet('up', '--any-ports', '--balancer', `127.0.0.1:${await freePorts(1)}`,
+            '--drain-seconds', '2', '--binary', options.otento));
         check(nodes.length === 3, 'three nodes serve');
         const accounts = JSON.parse(readFileSync(join(dir, 'accounts.json'), 'utf8'));
         clients = accounts.slice(0, options.clients).map(({ privateKey }) => new Client(balancer, privateKey));

@@ -222,36 +222,16 @@ Result<Process, std::string> start_node(const std::string& folder, const Fleet& 
         fs::create_directories(datadir, error);
         TRY_VOID(run({node.binary, "--datadir", datadir, "init", folder + "/genesis.json"}));
     }
-    std::vector<std::string> arguments{node.binary,
-                                       "--datadir",
-                                       datadir,
-                                       "--networkid",
-                                       "1337",
-                                       "--bootstrap-expect",
-                                       std::to_string(fleet.initial_members),
-                                       "--join",
-                                       "file:" + peer_list_file(folder),
-                                       "--join-token",
-                                       "file:" + token_file(folder),
-                                       "--accept-join-token",
-                                       "file:" + token_file(folder),
-                                       "--listen.addr",
-                                       "127.0.0.1",
-                                       "--port",
-                                       std::to_string(node.p2p_port),
-                                       "--raftport",
-                                       std::to_string(node.raft_port),
-                                       "--raftblocktime",
-                                       std::to_string(fleet.block_time_ms),
-                                       "--http",
-                                       "--http.addr",
-                                       "127.0.0.1",
-                                       "--http.port",
-                                       std::to_string(node.http_port),
-                                       "--http.api",
-                                       "eth,net,web3,raft,otento,txpool,quorumPermission",
-                                       "--http.corsdomain",
-                                       "*"};
+    std::vector<std::string> arguments{
+        node.binary, "--datadir", datadir, "--networkid", "1337", "--bootstrap-expect",
+        std::to_string(fleet.initial_members), "--join", "file:" + peer_list_file(folder),
+        "--join-token", "file:" + token_file(folder), "--accept-join-token",
+        "file:" + token_file(folder), "--listen.addr", "127.0.0.1",
+        // Without it, a node does not announce changed ports.
+        "--advertise", "127.0.0.1", "--port", std::to_string(node.p2p_port), "--raftport",
+        std::to_string(node.raft_port), "--raftblocktime", std::to_string(fleet.block_time_ms),
+        "--http", "--http.addr", "127.0.0.1", "--http.port", std::to_string(node.http_port),
+        "--http.api", "eth,net,web3,raft,otento,txpool,quorumPermission", "--http.corsdomain", "*"};
     TRY(const NodeFlags access, access_flags(folder, fleet, node));
     for (const NodeFlags& flags : {access, fleet.flags, listener_flags(node)}) {
         arguments.insert(arguments.end(), flags.begin(), flags.end());

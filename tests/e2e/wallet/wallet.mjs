@@ -127,11 +127,12 @@ export class Wallet {
             check(code === 0, `otento-fleet ${args.join(' ')}: ${stderr}`);
             return JSON.parse(stdout);
         };
-        const { balancer, nodes } = await wallet.fleet('up', '--any-ports',
+        // The balancer's port is reserved, because another test's fleet could take a random one during a restart.
+        const [port, databasePort, balancerPort] = await freePorts(3);
+        const { balancer, nodes } = await wallet.fleet('up', '--any-ports', '--balancer', `127.0.0.1:${balancerPort}`,
             ...blockTime ? ['--raftblocktime', String(blockTime)] : []);
         wallet.nodes = nodes;
         wallet.balancer = balancer;
-        const [port, databasePort] = await freePorts(2);
         if (postgres) wallet.database = await Postgres.start(join(wallet.dir, 'postgres'), databasePort);
         wallet.url = `http://127.0.0.1:${port}`;
         wallet.keys = [];
