@@ -121,6 +121,8 @@ class Context {
     Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;
     /// The first block whose events the pages have not been told about (see Subscription::known).
     std::atomic<uint64_t> change_count = 0;
+    /// When a user last sent a request. Background jobs that can wait take less time afterwards.
+    std::atomic<uint64_t> last_request_ms = 0;
     payments::Outbox outbox;
     PaymentIntake intake{*this};
     LiveStreams live;

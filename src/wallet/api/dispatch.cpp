@@ -154,6 +154,9 @@ HandlerResult run_route(const Route& route, const net::HttpRequest& http, Contex
     TRY_VOID(authorize(route, request));
     TRY_VOID(route.method == "GET" ? read_query(route, request) : read_body(route, request));
     TRY_VOID(check_fields(route, request));
+    if (session && route.path != "/api/live") {  // Pages that nobody looks at keep their streams.
+        context.last_request_ms = payments::now_ms();
+    }
     return route.handler(request);
 }
 

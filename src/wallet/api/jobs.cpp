@@ -8,9 +8,15 @@ namespace otento::api {
 namespace {
 
 constexpr uint64_t JOB_PAUSE_MAX_MS = 1'000;
+/// A job that yields takes a tenth of the time, because on SQLite every payment waits for it.
+constexpr uint64_t REST_PER_RUN = 9;
+constexpr uint64_t REST_MAX_MS = 5'000;
+/// The wallet counts as in use for this long after a user's request.
+constexpr uint64_t IN_USE_MS = 5'000;
 
 struct JobState {
     uint64_t due_ms = 0;
+    bool resting = false;  ///< If true, Context::wake_jobs() does not make the job due.
     std::string error{};
 };
 
@@ -21,6 +27,10 @@ payments::Outcome<bool> run_job(Context& context, const Job& job) {
 
 }  // namespace
 
+uint64_t job_rest_ms(const Job& job, uint64_t spent_ms, bool in_use) {
+    return job.yields && in_use ? std::min(REST_PER_RUN * spent_ms, REST_MAX_MS) : 0;
+}
+
 void run_jobs(Context& context, const std::vector<Job>& jobs,
               const std::function<void(std::string_view)>& log) {
     std::vector<JobState> states(jobs.size());
@@ -29,7 +39,8 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
         uint64_t next_ms = payments::now_ms() + JOB_PAUSE_MAX_MS;
         for (size_t i = 0; i < jobs.size(); ++i) {
             JobState& state = states[i];
-            if (woken || payments::now_ms() >= state.due_ms) {
+            const uint64_t began_ms = payments::now_ms();
+            if ((woken && !state.resting) || began_ms >= state.due_ms) {
                 const auto more = run_job(context, jobs[i]);
                 context.wake_worker();
                 std::string error = more ? "" : more.error().text;
@@ -37,7 +48,13 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
                     log(fmt::format("the background job '{}' failed and will run again: {}",
                                     jobs[i].name, error));
                 }
-                state = {.due_ms = more && *more ? 0 : payments::now_ms() + jobs[i].interval_ms,
+                const uint64_t now = std::max(payments::now_ms(), began_ms);
+                const bool continues = more && *more;
+                const bool in_use = context.last_request_ms + IN_USE_MS > now;
+                const uint64_t pause_ms =
+                    continues ? job_rest_ms(jobs[i], now - began_ms, in_use) : jobs[i].interval_ms;
+                state = {.due_ms = pause_ms == 0 ? 0 : now + pause_ms,
+                         .resting = continues && pause_ms != 0,
                          .error = std::move(error)};
             }
             next_ms = std::min(next_ms, state.due_ms);

@@ -17,7 +17,12 @@ struct Job {
     /// Does a bounded amount of work. Returns true to run again as soon as the other jobs have had
     /// their turn. The server logs an error, and wakes the sender of payments after each run.
     payments::Outcome<bool> (*run)(Context& context, sql::Database& database) = nullptr;
+    /// True if the work can wait. While users send requests, the job then rests after each run.
+    bool yields = false;
 };
+
+/// Returns how long a job must rest after a run that took `spent_ms` and has left more work.
+[[nodiscard]] uint64_t job_rest_ms(const Job& job, uint64_t spent_ms, bool in_use);
 
 /// Returns the background jobs of the wallet. The list is in job_list.cpp.
 [[nodiscard]] std::vector<Job> background_jobs();

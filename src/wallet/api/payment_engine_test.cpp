@@ -1,6 +1,7 @@
-// Tests which event streams a change wakes, and how the intake rejects an overload.
+// Tests which event streams a change wakes, how the intake rejects an overload, and when jobs rest.
 #include <wallet/api/context.hpp>
 #include <wallet/api/errors.hpp>
+#include <wallet/api/jobs.hpp>
 
 #include <gtest/gtest.h>
 
@@ -105,6 +106,14 @@ TEST(PaymentIntake, rejects_an_overload_at_once_with_retry_after) {
     EXPECT_EQ(response.status, 503u);
     EXPECT_TRUE(response.body.contains("WALLET_OVERLOADED"));
     EXPECT_EQ(response.headers.back().first, "Retry-After");
+}
+
+TEST(Jobs, rest_only_if_they_can_wait_and_the_wallet_is_in_use) {
+    const Job can_wait{.name = "backlog", .yields = true};
+    EXPECT_EQ(job_rest_ms(can_wait, 20, true), 180u);
+    EXPECT_EQ(job_rest_ms(can_wait, 60'000, true), 5'000u);
+    EXPECT_EQ(job_rest_ms(can_wait, 20, false), 0u);
+    EXPECT_EQ(job_rest_ms({.name = "payroll"}, 20, true), 0u);
 }
 
 }  // namespace

@@ -12,11 +12,17 @@ api::Feature feature() {
         .jobs = {{.name = "post index",
                   .interval_ms = 1'000,
                   .run = [](api::Context&,
-                            sql::Database& database) { return advance_post_index(database); }},
+                            sql::Database& database) { return index_new_bonuses(database); }},
+                 {.name = "post index backlog",
+                  .interval_ms = 1'000,
+                  .run = [](api::Context&,
+                            sql::Database& database) { return advance_post_index(database); },
+                  .yields = true},
                  {.name = "circulation",
                   .interval_ms = 10'000,
                   .run = [](api::Context&,
-                            sql::Database& database) { return advance_supply(database); }}},
+                            sql::Database& database) { return advance_supply(database); },
+                  .yields = true}},
         .errors = {{ALLOWANCE_EXCEEDED, 400}, {POST_NOT_FOUND, 404}, {REPORT_NOT_FOUND, 404}}};
     add_post_routes(out.routes);
     add_moderation_routes(out.routes);

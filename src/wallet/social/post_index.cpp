@@ -310,9 +310,16 @@ class IndexWriter {
     std::set<std::string> grouped_;  ///< The posts that get a bonus and may have several.
 };
 
-Outcome<bool> run_index_batch(sql::Database& database, bool in_background) {
+/// What one batch does besides following the latest bonuses.
+struct IndexWork {
+    int64_t refreshes = 0;  ///< The number of queued rows to check.
+    bool older = false;     ///< If true, it adds older bonuses when nothing else is left.
+};
+
+Outcome<bool> run_index_batch(sql::Database& database, const IndexWork& work) {
     TRY(const IndexState seen, read_index_state(database));
-    if (!seen.newest_differs && !seen.has_refreshes && !(seen.lacks_older && in_background)) {
+    if (!seen.newest_differs && !(seen.has_refreshes && work.refreshes != 0) &&
+        !(seen.lacks_older && work.older)) {
         return false;
     }
     return sql::transact(database, [&]() -> Outcome<bool> {
@@ -322,9 +329,9 @@ Outcome<bool> run_index_batch(sql::Database& database, bool in_background) {
         if (state.newest_differs) {
             TRY_VOID(writer.follow(state));
         }
-        if (state.has_refreshes) {
-            TRY_VOID(writer.refresh(in_background ? INDEX_BATCH : REQUEST_REFRESH_BATCH));
-        } else if (in_background && state.lacks_older && !state.newest_differs) {
+        if (state.has_refreshes && work.refreshes != 0) {
+            TRY_VOID(writer.refresh(work.refreshes));
+        } else if (work.older && state.lacks_older && !state.newest_differs) {
             TRY_VOID(writer.add_older(state.first));
         }
         TRY_VOID(writer.finish());
@@ -335,11 +342,15 @@ Outcome<bool> run_index_batch(sql::Database& database, bool in_background) {
 }  // namespace
 
 Outcome<bool> advance_post_index(sql::Database& database) {
-    return run_index_batch(database, true);
+    return run_index_batch(database, {.refreshes = INDEX_BATCH, .older = true});
+}
+
+Outcome<bool> index_new_bonuses(sql::Database& database) {
+    return run_index_batch(database, {});
 }
 
 Outcome<bool> update_post_index(sql::Database& database) {
-    return run_index_batch(database, false);
+    return run_index_batch(database, {.refreshes = REQUEST_REFRESH_BATCH});
 }
 
 Outcome<bool> is_post_index_current(sql::Database& database) {

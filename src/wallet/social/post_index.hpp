@@ -11,6 +11,8 @@ namespace otento::social {
 
 /// Does one batch of the index's work. Returns true if there was any, so that more may remain.
 [[nodiscard]] Outcome<bool> advance_post_index(sql::Database& database);
+/// Indexes one batch of the latest bonuses, and nothing else. Returns true if there were any.
+[[nodiscard]] Outcome<bool> index_new_bonuses(sql::Database& database);
 /// Indexes recent changes, so that a request sees what preceded it. It does at most one batch and
 /// leaves old entries to advance_post_index(). Returns true if it found any work that is due.
 [[nodiscard]] Outcome<bool> update_post_index(sql::Database& database);
