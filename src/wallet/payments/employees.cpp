@@ -1,5 +1,6 @@
 #include <wallet/payments/employees.hpp>
 
+#include <wallet/payments/recovery.hpp>
 #include <wallet/payments/user_changes.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
@@ -30,12 +31,17 @@ UserProfile profile_of_employee(const Employee& employee) {
             .email_verified = true};
 }
 
-Outcome<std::optional<EmailHolder>> find_trusted_holder(sql::Database& database,
-                                                        const std::string& email) {
-    TRY(auto holders, find_email_holders(database, email));
-    return holders.empty() || holders[0].state == EmailState::unverified
-               ? std::nullopt
-               : std::optional(std::move(holders[0]));
+std::vector<std::string> emails_of(std::span<const ImportStep> steps) {
+    std::vector<std::string> out;
+    for (const ImportStep& step : steps) {
+        out.push_back(step.profile.email);
+    }
+    return out;
+}
+
+/// Returns the holder whom an import may update, or null if the address is nobody's trusted one.
+const EmailHolder* trusted_holder(const std::vector<EmailHolder>& holders) {
+    return holders.empty() || holders[0].state == EmailState::unverified ? nullptr : &holders[0];
 }
 
 Outcome<bool> takes_imported_name(sql::Database& database, const EmailHolder& holder,
@@ -77,16 +83,27 @@ Outcome<std::optional<User>> imported_update(sql::Database& database, const Emai
 /// Finds the employees who need a write and creates the missing keys, without holding a lock.
 Outcome<std::vector<ImportStep>> plan_import(sql::Database& database, custody::Signer& signer,
                                              std::span<const Employee> employees) {
-    std::vector<ImportStep> out;
+    std::vector<ImportStep> all;
     for (size_t i = 0; i < employees.size(); ++i) {
-        ImportStep step{.index = i, .profile = profile_of_employee(employees[i])};
-        TRY(const auto holder, find_trusted_holder(database, step.profile.email));
+        all.push_back({.index = i, .profile = profile_of_employee(employees[i])});
+    }
+    TRY(const auto holders, find_holders_of_emails(database, emails_of(all)));
+    std::vector<AccountOrigin> origins;
+    for (const ImportStep& step : all) {
+        if (trusted_holder(holders[step.index]) == nullptr) {
+            origins.push_back({.issuer = step.profile.issuer, .subject = step.profile.subject});
+        }
+    }
+    TRY(auto ids, new_user_ids(database, origins));
+    auto next_id = ids.begin();
+    std::vector<ImportStep> out;
+    for (ImportStep& step : all) {
         bool needs_write = true;
-        if (holder) {
-            TRY(const auto updated, imported_update(database, *holder, employees[i]));
+        if (const EmailHolder* const holder = trusted_holder(holders[step.index])) {
+            TRY(const auto updated, imported_update(database, *holder, employees[step.index]));
             needs_write = updated.has_value();
         } else {
-            TRY(step.account, create_account_key(database, signer, step.profile));
+            TRY(step.account, create_account_key(signer, std::move(*next_id++)));
         }
         if (needs_write) {
             out.push_back(std::move(step));
@@ -95,27 +112,51 @@ Outcome<std::vector<ImportStep>> plan_import(sql::Database& database, custody::S
     return out;
 }
 
-/// Looks the employee up again, because a login or an earlier line may have created the account.
-Outcome<ImportResult> apply_import_step(sql::Database& database, const ImportStep& step,
-                                        const Employee& employee) {
-    TRY(const auto holder, find_trusted_holder(database, step.profile.email));
-    if (!holder) {
-        TRY(const bool is_proposed, is_proposed_address(database, step.profile.email));
-        if (!step.account || is_proposed) {
-            return ImportResult::unchanged;
-        }
-        TRY(const User user, insert_user(database, step.profile, *step.account));
-        if (const auto completed = with_imported_fields(user, employee, false)) {
-            TRY_VOID(save_user_details(database, user, *completed));
-        }
-        return ImportResult::created;
+/// Updates the account that has an employee's address now. Returns true if it has changed.
+Outcome<bool> update_imported_account(sql::Database& database, const std::string& email,
+                                      const Employee& employee) {
+    TRY(const auto holders, find_email_holders(database, email));
+    const EmailHolder* const holder = trusted_holder(holders);
+    if (holder == nullptr) {
+        return false;
     }
     TRY(const auto updated, imported_update(database, *holder, employee));
-    if (!updated) {
-        return ImportResult::unchanged;
+    if (updated) {
+        TRY_VOID(save_user_details(database, holder->user, *updated));
     }
-    TRY_VOID(save_user_details(database, holder->user, *updated));
-    return ImportResult::updated;
+    return updated.has_value();
+}
+
+/// Creates the new accounts together, and then applies the other lines in their order. It looks
+/// the employees up again, because a login may have created an account since the plan was made.
+Outcome<void> apply_import(sql::Database& database, std::span<const ImportStep> steps,
+                           std::span<const Employee> employees, std::span<ImportResult> results) {
+    TRY_VOID(lock_users(database));
+    const std::vector<std::string> emails = emails_of(steps);
+    TRY(const auto holders, find_holders_of_emails(database, emails));
+    TRY(std::set<std::string> taken, find_proposed_addresses(database, emails));
+    std::vector<NewUser> added;
+    for (size_t i = 0; i < steps.size(); ++i) {
+        const ImportStep& step = steps[i];
+        if (step.account && trusted_holder(holders[i]) == nullptr &&
+            taken.insert(emails[i]).second) {
+            const Employee& employee = employees[step.index];
+            added.push_back({.profile = step.profile,
+                             .account = *step.account,
+                             .department = std::string(trim_spaces(employee.department)),
+                             .reading = std::string(trim_spaces(employee.reading))});
+            results[step.index] = ImportResult::created;
+        }
+    }
+    TRY_VOID(insert_users(database, added));
+    for (const ImportStep& step : steps) {
+        if (results[step.index] != ImportResult::created) {
+            TRY(const bool updated,
+                update_imported_account(database, step.profile.email, employees[step.index]));
+            results[step.index] = updated ? ImportResult::updated : ImportResult::unchanged;
+        }
+    }
+    return {};
 }
 
 bool is_one_line(std::string_view text, size_t bytes_max) {
@@ -170,19 +211,13 @@ Outcome<std::vector<ImportResult>> import_employees(sql::Database& database,
     std::vector<ImportResult> out(employees.size(), ImportResult::unchanged);
     for (size_t first = 0; first < employees.size(); first += IMPORT_BATCH_MAX) {
         const size_t count = std::min(IMPORT_BATCH_MAX, employees.size() - first);
-        TRY(const auto steps, plan_import(database, signer, employees.subspan(first, count)));
-        if (steps.empty()) {
-            continue;
+        const auto batch = employees.subspan(first, count);
+        TRY(const auto steps, plan_import(database, signer, batch));
+        if (!steps.empty()) {
+            TRY_VOID(sql::transact(database, [&] {
+                return apply_import(database, steps, batch, std::span(out).subspan(first, count));
+            }));
         }
-        const auto write = [&]() -> Outcome<void> {
-            TRY_VOID(lock_users(database));
-            for (const ImportStep& step : steps) {
-                TRY(out[first + step.index],
-                    apply_import_step(database, step, employees[first + step.index]));
-            }
-            return {};
-        };
-        TRY_VOID(sql::transact(database, write));
     }
     return out;
 }

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <numeric>
+
 namespace otento::payments {
 namespace {
 
@@ -59,14 +61,33 @@ Outcome<void> recover_account(sql::Database& database, custody::Signer& signer, 
 
 }  // namespace
 
-Outcome<std::string> new_user_id(sql::Database& database, const AccountOrigin& origin) {
-    for (uint64_t generation = 0;; ++generation) {
-        std::string id = derive_user_id(origin, generation);
-        TRY(const auto rows, database.run("SELECT 1 FROM people WHERE id = $1", {id}));
-        if (rows.empty()) {
-            return id;
+Outcome<std::vector<std::string>> new_user_ids(sql::Database& database,
+                                               std::span<const AccountOrigin> origins) {
+    std::vector<std::string> out(origins.size());
+    std::vector<size_t> open(origins.size());
+    std::iota(open.begin(), open.end(), size_t{0});
+    for (uint64_t generation = 0; !open.empty(); ++generation) {
+        sql::Executions ids;
+        for (const size_t i : open) {
+            out[i] = derive_user_id(origins[i], generation);
+            ids.push_back({out[i]});
         }
+        TRY(const auto found,
+            database.run_each("SELECT 1 FROM people WHERE id = $1", std::move(ids)));
+        std::vector<size_t> taken;
+        for (size_t i = 0; i < open.size(); ++i) {
+            if (!found[i].empty()) {
+                taken.push_back(open[i]);
+            }
+        }
+        open = std::move(taken);
     }
+    return out;
+}
+
+Outcome<std::string> new_user_id(sql::Database& database, const AccountOrigin& origin) {
+    TRY(auto ids, new_user_ids(database, {&origin, 1}));
+    return std::move(ids.front());
 }
 
 Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,

@@ -6,6 +6,7 @@
 #include <wallet/custody/signer.hpp>
 #include <wallet/payments/metadata.hpp>
 
+#include <span>
 #include <string>
 
 namespace otento::payments {
@@ -21,6 +22,10 @@ struct AccountOrigin {
 /// had the same origin, for example because an email address was reassigned.
 [[nodiscard]] Outcome<std::string> new_user_id(sql::Database& database,
                                                const AccountOrigin& origin);
+/// Returns the result of new_user_id() for each origin, usually with one round trip to the
+/// database.
+[[nodiscard]] Outcome<std::vector<std::string>> new_user_ids(
+    sql::Database& database, std::span<const AccountOrigin> origins);
 
 /// Records that a user has proven an identity other than the one with which their account was
 /// created. If a database restore lost an account of that identity, the wallet later moves its

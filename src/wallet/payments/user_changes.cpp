@@ -188,10 +188,27 @@ Outcome<void> cancel_address_change(sql::Database& database, const std::string& 
     return {};
 }
 
+Outcome<std::set<std::string>> find_proposed_addresses(sql::Database& database,
+                                                       std::span<const std::string> emails) {
+    sql::Executions keys;
+    for (const std::string& email : emails) {
+        keys.push_back({email});
+    }
+    TRY(const auto found,
+        database.run_each("SELECT 1 FROM user_changes WHERE target = $1 AND kind = 'address'",
+                          std::move(keys)));
+    std::set<std::string> out;
+    for (size_t i = 0; i < emails.size(); ++i) {
+        if (!found[i].empty()) {
+            out.insert(emails[i]);
+        }
+    }
+    return out;
+}
+
 Outcome<bool> is_proposed_address(sql::Database& database, const std::string& email) {
-    TRY(const auto rows,
-        database.run("SELECT 1 FROM user_changes WHERE target = $1 AND kind = 'address'", {email}));
-    return !rows.empty();
+    TRY(const auto proposed, find_proposed_addresses(database, {&email, 1}));
+    return !proposed.empty();
 }
 
 Outcome<void> mark_as_rehired(sql::Database& database, const User& admin, const User& user) {

@@ -4,6 +4,8 @@
 
 #include <wallet/payments/users.hpp>
 
+#include <set>
+
 namespace otento::payments {
 
 /// The result of a request to change a user.
@@ -32,6 +34,9 @@ struct UserChangeResult {
 /// Deletes the proposed address of a user, if there is one.
 [[nodiscard]] Outcome<void> cancel_address_change(sql::Database& database,
                                                   const std::string& user_id);
+/// Returns those of the normalized addresses that are proposed for a user.
+[[nodiscard]] Outcome<std::set<std::string>> find_proposed_addresses(
+    sql::Database& database, std::span<const std::string> emails);
 /// Returns true if a normalized address is proposed for a user.
 [[nodiscard]] Outcome<bool> is_proposed_address(sql::Database& database, const std::string& email);
 /// Lets a returning employee's next login claim their account by its address, even with a new

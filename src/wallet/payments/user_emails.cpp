@@ -30,10 +30,10 @@ constexpr std::string_view UPDATE_USER_DETAILS = R"(
                       department = $7, reading = $8
     WHERE id = $1)";
 
-Outcome<void> add_user_email(sql::Database& database, const std::string& user_id,
-                             std::string_view address, std::string_view state) {
+Outcome<void> add_former_email(sql::Database& database, const std::string& user_id,
+                               std::string_view address) {
     if (const std::string email = normalize_email(address); !email.empty()) {
-        TRY_VOID(database.run(UPSERT_USER_EMAIL, {email, user_id, std::string(state)}));
+        TRY_VOID(database.run(UPSERT_USER_EMAIL, {email, user_id, std::string("former")}));
     }
     return {};
 }
@@ -43,8 +43,8 @@ Outcome<void> write_user_details(sql::Database& database, const User& user) {
         database.run(UPDATE_USER_DETAILS,
                      {user.id, user.name, user.email, int64_t{user.email_trusted},
                       sort_key_of(user), search_text_of(user), user.department, user.reading}));
-    TRY_VOID(add_search_terms(database, user));
-    return add_current_email(database, user);
+    TRY_VOID(add_search_terms(database, {&user, 1}));
+    return add_current_emails(database, {&user, 1});
 }
 
 std::vector<EmailHolder> holders_in(const std::vector<sql::Row>& rows) {
@@ -90,6 +90,19 @@ Outcome<std::vector<EmailHolder>> find_email_holders(sql::Database& database,
     return holders_in(rows);
 }
 
+Outcome<std::vector<std::vector<EmailHolder>>> find_holders_of_emails(
+    sql::Database& database, std::span<const std::string> emails) {
+    sql::Executions keys;
+    for (const std::string& email : emails) {
+        keys.push_back({email});
+    }
+    TRY(const auto found, database.run_each(select_users(EMAIL_HOLDERS), std::move(keys)));
+    std::vector<std::vector<EmailHolder>> out;
+    out.reserve(found.size());
+    std::ranges::transform(found, std::back_inserter(out), holders_in);
+    return out;
+}
+
 Outcome<Payee> find_payee(sql::Database& database, std::string_view email) {
     TRY(auto holders, find_email_holders(database, normalize_email(email)));
     return payee_among(std::move(holders));
@@ -97,15 +110,13 @@ Outcome<Payee> find_payee(sql::Database& database, std::string_view email) {
 
 Outcome<std::vector<Outcome<Payee>>> find_payees(sql::Database& database,
                                                  std::span<const std::string_view> emails) {
-    sql::Executions keys;
-    for (const std::string_view email : emails) {
-        keys.push_back({normalize_email(email)});
-    }
-    TRY(const auto found, database.run_each(select_users(EMAIL_HOLDERS), std::move(keys)));
+    std::vector<std::string> normalized;
+    std::ranges::transform(emails, std::back_inserter(normalized), normalize_email);
+    TRY(auto found, find_holders_of_emails(database, normalized));
     std::vector<Outcome<Payee>> out;
     out.reserve(found.size());
-    for (const std::vector<sql::Row>& rows : found) {
-        out.push_back(payee_among(holders_in(rows)));
+    for (std::vector<EmailHolder>& holders : found) {
+        out.push_back(payee_among(std::move(holders)));
     }
     return out;
 }
@@ -127,9 +138,16 @@ Outcome<std::vector<DuplicateGroup>> list_duplicates(sql::Database& database,
     return out;
 }
 
-Outcome<void> add_current_email(sql::Database& database, const User& user) {
-    return add_user_email(database, user.id, user.email,
-                          user.email_trusted ? "current" : "unverified");
+Outcome<void> add_current_emails(sql::Database& database, std::span<const User> users) {
+    sql::Executions rows;
+    for (const User& user : users) {
+        if (std::string email = normalize_email(user.email); !email.empty()) {
+            rows.push_back({std::move(email), user.id,
+                            std::string(user.email_trusted ? "current" : "unverified")});
+        }
+    }
+    TRY_VOID(database.run_each(UPSERT_USER_EMAIL, std::move(rows)));
+    return {};
 }
 
 Outcome<void> save_user_details(sql::Database& database, const User& before, const User& after) {
@@ -161,7 +179,7 @@ Outcome<void> index_new_users(sql::Database& database) {
                                                     std::ranges::count(verified, email) != 0);
             TRY_VOID(write_user_details(database, user));
             for (const std::string& address : verified) {
-                TRY_VOID(add_user_email(database, user.id, address, "former"));
+                TRY_VOID(add_former_email(database, user.id, address));
             }
         }
         return {};

@@ -17,6 +17,9 @@ struct EmailHolder {
 /// first, then by age.
 [[nodiscard]] Outcome<std::vector<EmailHolder>> find_email_holders(sql::Database& database,
                                                                    const std::string& email);
+/// Returns the holders of each normalized address, with one round trip to the database.
+[[nodiscard]] Outcome<std::vector<std::vector<EmailHolder>>> find_holders_of_emails(
+    sql::Database& database, std::span<const std::string> emails);
 
 /// The user who receives money that is sent to an email address.
 struct Payee {
@@ -41,8 +44,9 @@ struct DuplicateGroup {
                                                                    const std::string& after,
                                                                    int64_t limit);
 
-/// Records that `user.email` is the user's address. Does nothing if it is not a valid address.
-[[nodiscard]] Outcome<void> add_current_email(sql::Database& database, const User& user);
+/// Records each user's `email` as their address. Skips those that are not valid addresses.
+[[nodiscard]] Outcome<void> add_current_emails(sql::Database& database,
+                                               std::span<const User> users);
 /// Stores a user's new name, reading, department and address, and updates the indexes. A replaced
 /// trusted address becomes a former one. The caller must have called lock_users().
 [[nodiscard]] Outcome<void> save_user_details(sql::Database& database, const User& before,

@@ -76,6 +76,17 @@ std::vector<std::string> terms_of(const User& user, bool with_email) {
     return out;
 }
 
+/// Returns the term and the user ID of each row that the users have in the search index.
+sql::Executions term_rows(std::span<const User> users) {
+    sql::Executions out;
+    for (const User& user : users) {
+        for (const std::string& term : terms_of(user, true)) {
+            out.push_back({term_key(term), user.id});
+        }
+    }
+    return out;
+}
+
 /// Returns true if the row at `cursor` belongs to the result. A user with several matching terms
 /// belongs to it only at the first.
 bool is_listed(const User& user, const UserQuery& query, const std::string& form,
@@ -195,26 +206,16 @@ std::string search_text_of(const User& user) {
                        valid_prefix(search_form(user.reading), SEARCH_TEXT_BYTES_MAX));
 }
 
-Outcome<void> add_search_terms(sql::Database& database, const User& user) {
-    std::vector<sql::Value> values{user.id};
-    std::string rows;
-    for (const std::string& term : terms_of(user, true)) {
-        values.emplace_back(term_key(term));
-        rows += fmt::format("{}($1, ${})", rows.empty() ? "" : ", ", values.size());
-    }
-    if (!rows.empty()) {
-        TRY_VOID(database.run(
-            "INSERT INTO user_terms(person, term) VALUES " + rows + " ON CONFLICT DO NOTHING",
-            std::move(values)));
-    }
+Outcome<void> add_search_terms(sql::Database& database, std::span<const User> users) {
+    TRY_VOID(database.run_each(
+        "INSERT INTO user_terms(term, person) VALUES ($1, $2) ON CONFLICT DO NOTHING",
+        term_rows(users)));
     return {};
 }
 
 Outcome<void> remove_search_terms(sql::Database& database, const User& user) {
-    for (const std::string& term : terms_of(user, true)) {
-        TRY_VOID(database.run("DELETE FROM user_terms WHERE term = $1 AND person = $2",
-                              {term_key(term), user.id}));
-    }
+    TRY_VOID(database.run_each("DELETE FROM user_terms WHERE term = $1 AND person = $2",
+                               term_rows({&user, 1})));
     return {};
 }
 

@@ -33,8 +33,8 @@ struct UserPage {
 [[nodiscard]] std::string sort_key_of(const User& user);
 /// Returns the value of the column `search_text` for a user.
 [[nodiscard]] std::string search_text_of(const User& user);
-/// Adds a user's name and email address to the search index.
-[[nodiscard]] Outcome<void> add_search_terms(sql::Database& database, const User& user);
+/// Adds the names and email addresses of users to the search index.
+[[nodiscard]] Outcome<void> add_search_terms(sql::Database& database, std::span<const User> users);
 /// Removes a user's name and email address from the search index.
 [[nodiscard]] Outcome<void> remove_search_terms(sql::Database& database, const User& user);
 

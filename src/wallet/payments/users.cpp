@@ -18,8 +18,8 @@ constexpr std::array<std::string_view, 3> ROLES{"user", "auditor", "admin"};
 
 constexpr std::string_view INSERT_USER = R"(
     INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, nonce,
-                       created_ms, email_trusted, sort_key, search_text)
-    VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9, $10, $11, $12)
+                       created_ms, email_trusted, sort_key, search_text, department, reading)
+    VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9, $10, $11, $12, $13, $14)
     ON CONFLICT DO NOTHING RETURNING id)";
 
 constexpr std::string_view SELECT_LOGIN_OF_ACCOUNT = R"(
@@ -104,6 +104,10 @@ Outcome<AccountKey> create_account_key(sql::Database& database, custody::Signer&
     if (profile.issuer != TREASURY_ID) {
         TRY(id, new_user_id(database, {.issuer = profile.issuer, .subject = profile.subject}));
     }
+    return create_account_key(signer, std::move(id));
+}
+
+Outcome<AccountKey> create_account_key(custody::Signer& signer, std::string id) {
     auto key = signer.make_key(id);
     if (!key) {
         return Err(Error(SIGNER_UNAVAILABLE, key.error()));
@@ -111,28 +115,41 @@ Outcome<AccountKey> create_account_key(sql::Database& database, custody::Signer&
     return AccountKey{.id = std::move(id), .key = *std::move(key)};
 }
 
-Outcome<User> insert_user(sql::Database& database, const UserProfile& profile,
-                          const AccountKey& account) {
-    User user{.id = account.id,
-              .name = profile.name,
-              .email = profile.email,
-              .role = profile.role,
-              .address = account.key.address,
-              .email_trusted = profile.email_verified.value_or(false) && !profile.email.empty()};
-    TRY(const auto inserted,
-        database.run(INSERT_USER,
-                     {user.id, profile.issuer, profile.subject, user.name, user.email,
-                      std::string(to_string(user.role)), to_hex0x(user.address),
-                      account.key.stored_key, static_cast<int64_t>(now_ms()),
-                      int64_t{user.email_trusted}, sort_key_of(user), search_text_of(user)}));
-    if (inserted.empty()) {
+Outcome<std::vector<User>> insert_users(sql::Database& database, std::span<const NewUser> added) {
+    std::vector<User> users;
+    sql::Executions rows;
+    for (const auto& [profile, account, department, reading] : added) {
+        const User& user = users.emplace_back(
+            User{.id = account.id,
+                 .name = profile.name,
+                 .email = profile.email,
+                 .role = profile.role,
+                 .address = account.key.address,
+                 .email_trusted = profile.email_verified.value_or(false) && !profile.email.empty(),
+                 .department = department,
+                 .reading = reading});
+        rows.push_back({user.id, profile.issuer, profile.subject, user.name, user.email,
+                        std::string(to_string(user.role)), to_hex0x(user.address),
+                        account.key.stored_key, static_cast<int64_t>(now_ms()),
+                        int64_t{user.email_trusted}, sort_key_of(user), search_text_of(user),
+                        user.department, user.reading});
+    }
+    TRY(const auto inserted, database.run_each(INSERT_USER, std::move(rows)));
+    if (std::ranges::any_of(inserted, &std::vector<sql::Row>::empty)) {
         return Err(
             Error(ACCOUNT_CONFLICT,
                   "cannot create the account: its key or ID already belongs to another account"));
     }
-    TRY_VOID(add_search_terms(database, user));
-    TRY_VOID(add_current_email(database, user));
-    return user;
+    TRY_VOID(add_search_terms(database, users));
+    TRY_VOID(add_current_emails(database, users));
+    return users;
+}
+
+Outcome<User> insert_user(sql::Database& database, const UserProfile& profile,
+                          const AccountKey& account) {
+    const NewUser added{.profile = profile, .account = account};
+    TRY(auto users, insert_users(database, {&added, 1}));
+    return std::move(users.front());
 }
 
 Outcome<void> lock_users(sql::Database& database) {

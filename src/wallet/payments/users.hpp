@@ -6,6 +6,7 @@
 #include <wallet/payments/language.hpp>
 
 #include <optional>
+#include <span>
 #include <vector>
 
 namespace otento::payments {
@@ -102,6 +103,19 @@ struct AccountKey {
 [[nodiscard]] Outcome<AccountKey> create_account_key(sql::Database& database,
                                                      custody::Signer& signer,
                                                      const UserProfile& profile);
+/// Has the signer create the key of the account with this ID. Writes nothing.
+[[nodiscard]] Outcome<AccountKey> create_account_key(custody::Signer& signer, std::string id);
+
+/// An account that is not stored yet.
+struct NewUser {
+    UserProfile profile{};
+    AccountKey account{};
+    std::string department{};
+    std::string reading{};
+};
+/// Stores and indexes new accounts. The caller must have called lock_users().
+[[nodiscard]] Outcome<std::vector<User>> insert_users(sql::Database& database,
+                                                      std::span<const NewUser> added);
 /// Stores and indexes a new account. The caller must have called lock_users().
 [[nodiscard]] Outcome<User> insert_user(sql::Database& database, const UserProfile& profile,
                                         const AccountKey& account);

@@ -256,6 +256,21 @@ TEST_F(UsersTest, imports_in_batches_and_lists_every_user_once) {
     }
 }
 
+TEST_F(UsersTest, applies_the_lines_of_one_batch_in_their_order) {
+    imported("Old", "old@x");
+    const std::vector<Employee> staff{{"Kota Aoba", "kota@x", " Sales ", "あおば"},
+                                      {"Old", "old@x", "Lab"},
+                                      {"Kota Aoba", "KOTA@x", "Lab"},
+                                      {"Kota Aoba", "kota@x"},
+                                      {"Emi", "emi@x", "Sales"}};
+    using enum ImportResult;
+    EXPECT_EQ(*import_employees(*database, signer, staff),
+              (std::vector{created, updated, updated, unchanged, created}));
+    EXPECT_EQ(find_payee(*database, "kota@x")->user.department, "Lab");
+    EXPECT_EQ(find_payee(*database, "emi@x")->user.department, "Sales");
+    EXPECT_EQ(found("あお"), Names{"Kota Aoba"});
+}
+
 TEST_F(UsersTest, merges_a_proven_duplicate_at_once) {
     const User admin = verified("admin", Role::admin);
     ASSERT_TRUE(log_in({.subject = "jo", .email = "jo@x"}));
