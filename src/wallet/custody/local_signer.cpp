@@ -12,9 +12,9 @@ namespace otento::custody {
 Result<NewKey, std::string> LocalSigner::make_key(const std::string& owner) {
     const std::string& device = policy_.treasury_key;
     if (owner == TREASURY_ID && !device.empty()) {
-        TRY(treasury_device_, open_device_key(device));
-        TRY_VOID(treasury_device_->prepare(DeviceKey::Use::sign));
-        TRY(const crypto::PublicKey key, treasury_device_->public_key());
+        TRY(const auto opened, open_device_key(device));
+        TRY_VOID(opened->prepare(DeviceKey::Use::sign));
+        TRY(const crypto::PublicKey key, opened->public_key());
         return NewKey{.stored_key = device, .address = crypto::address_of(key)};
     }
     // An account that a database restore has lost gets its key back only if this label never
@@ -59,72 +59,98 @@ std::vector<Result<Bytes, SignError>> LocalSigner::sign_all(std::span<const Sign
 
 Result<std::vector<Bytes>, SignError> LocalSigner::sign_for_owner(
     std::span<const SignRequest> requests, const std::vector<size_t>& positions) {
-    std::vector<Bytes> out;
-    std::vector<Charge> charges;
+    const SignRequest& first = requests[positions.front()];
+    std::vector<types::Transaction> transactions;
+    std::vector<uint256> amounts;
     for (const size_t position : positions) {
         const SignRequest& request = requests[position];
         auto amount = authorize_call(request);
         if (!amount) {
             return Err(SignError{.text = std::move(amount).error(), .forbidden = true});
         }
-        types::Transaction transaction;
+        if (request.stored_key != first.stored_key) {
+            return Err(SignError{.text = "the requests for one account name different keys",
+                                 .forbidden = true});
+        }
+        amounts.push_back(*amount);
+        types::Transaction& transaction = transactions.emplace_back();
         transaction.chain_id = policy_.chain_id;
         transaction.nonce = request.nonce;
         transaction.gas_limit = request.gas;
         transaction.to = policy_.contract;
         transaction.data = request.data;
-        auto raw = sign_unchecked(request.owner, request.stored_key, std::move(transaction));
-        if (!raw) {
-            return Err(SignError{.text = std::move(raw).error()});
-        }
-        if (limits_.enabled() && !amount->is_zero()) {
-            const auto sender = types::recover_sender(*types::decode_transaction(*raw));
-            charges.push_back({.sender = sender.value_or(Address{}),
-                               .nonce = request.nonce,
-                               .transaction = crypto::keccak256(*raw),
-                               .amount = *amount});
-        }
-        out.push_back(*std::move(raw));
     }
-    TRY_VOID(limits_.charge(requests[positions.front()].owner, charges));
-    return out;
+    auto raws = sign_transactions(first.owner, first.stored_key, std::move(transactions));
+    if (!raws) {
+        return Err(SignError{.text = std::move(raws).error()});
+    }
+    std::vector<Charge> charges;
+    for (size_t i = 0; i < positions.size() && limits_.enabled(); ++i) {
+        if (amounts[i].is_zero()) {
+            continue;
+        }
+        const Bytes& raw = (*raws)[i];
+        // One key has signed all of them.
+        const Address sender =
+            charges.empty()
+                ? types::recover_sender(*types::decode_transaction(raw)).value_or(Address{})
+                : charges.front().sender;
+        charges.push_back({.sender = sender,
+                           .nonce = requests[positions[i]].nonce,
+                           .transaction = crypto::keccak256(raw),
+                           .amount = amounts[i]});
+    }
+    TRY_VOID(limits_.charge(first.owner, charges));
+    return *std::move(raws);
 }
 
 Result<Bytes, std::string> LocalSigner::sign_unchecked(const std::string& owner,
                                                        const std::string& stored_key,
                                                        types::Transaction transaction) {
-    TRY(const crypto::Signature signature,
-        sign_digest(owner, stored_key, types::signing_hash(transaction)));
-    transaction.r = signature.r;
-    transaction.s = signature.s;
-    transaction.y_parity = signature.y_parity;
-    return types::encode_transaction(transaction);
+    TRY(auto raws, sign_transactions(owner, stored_key, {std::move(transaction)}));
+    return std::move(raws.front());
 }
 
-Result<crypto::Signature, std::string> LocalSigner::sign_digest(const std::string& owner,
-                                                                const std::string& stored_key,
-                                                                const Hash& digest) {
-    const std::string& device = policy_.treasury_key;
+Result<std::vector<Bytes>, std::string> LocalSigner::sign_transactions(
+    const std::string& owner, const std::string& stored_key,
+    std::vector<types::Transaction> transactions) {
+    std::vector<Hash> digests;
+    digests.reserve(transactions.size());
+    for (const types::Transaction& transaction : transactions) {
+        digests.push_back(types::signing_hash(transaction));
+    }
+    TRY(const auto signatures, sign_digests(owner, stored_key, digests));
+    std::vector<Bytes> out;
+    for (size_t i = 0; i < transactions.size(); ++i) {
+        transactions[i].r = signatures[i].r;
+        transactions[i].s = signatures[i].s;
+        transactions[i].y_parity = signatures[i].y_parity;
+        out.push_back(types::encode_transaction(transactions[i]));
+    }
+    return out;
+}
+
+Result<std::vector<crypto::Signature>, std::string> LocalSigner::sign_digests(
+    const std::string& owner, const std::string& stored_key, std::span<const Hash> digests) {
     if (is_device_key(stored_key)) {
-        if (owner != TREASURY_ID || stored_key != device) {
+        if (owner != TREASURY_ID || stored_key != policy_.treasury_key) {
             return Err(
                 std::string("the requested KMS or PKCS#11 key is not the treasury key of this "
                             "signer; check --treasury-key"));
         }
-        if (!treasury_device_) {
-            TRY(treasury_device_, open_device_key(device));
-        }
-        auto out = treasury_device_->sign(digest);
-        if (!out) {
-            treasury_device_.reset();  // Reconnect to the device on the next request.
-        }
-        return out;
+        return treasury_device_.sign_all(digests);
     }
     TRY(const Hash key, vault_.open(stored_key, owner));
-    const auto signature = crypto::sign(digest, key);
-    return signature ? Result<crypto::Signature, std::string>(*signature)
-                     : Err(std::string(
-                           "signing failed: the stored key is not a valid secp256k1 private key"));
+    std::vector<crypto::Signature> out;
+    for (const Hash& digest : digests) {
+        const auto signature = crypto::sign(digest, key);
+        if (!signature) {
+            return Err(
+                std::string("signing failed: the stored key is not a valid secp256k1 private key"));
+        }
+        out.push_back(*signature);
+    }
+    return out;
 }
 
 }  // namespace otento::custody

@@ -3,8 +3,8 @@
 
 #include <ledger/types/transaction.hpp>
 #include <wallet/custody/daily_limits.hpp>
-#include <wallet/custody/device_key.hpp>
 #include <wallet/custody/policy.hpp>
+#include <wallet/custody/signing_device.hpp>
 #include <wallet/custody/vault.hpp>
 
 namespace otento::custody {
@@ -35,15 +35,18 @@ class LocalSigner final : public Signer {
     /// totals. Returns one signed transaction for each position.
     [[nodiscard]] Result<std::vector<Bytes>, SignError> sign_for_owner(
         std::span<const SignRequest> requests, const std::vector<size_t>& positions);
-    [[nodiscard]] Result<crypto::Signature, std::string> sign_digest(const std::string& owner,
-                                                                     const std::string& stored_key,
-                                                                     const Hash& digest);
+    /// Returns the encoded transactions with the signature of the owner's key.
+    [[nodiscard]] Result<std::vector<Bytes>, std::string> sign_transactions(
+        const std::string& owner, const std::string& stored_key,
+        std::vector<types::Transaction> transactions);
+    [[nodiscard]] Result<std::vector<crypto::Signature>, std::string> sign_digests(
+        const std::string& owner, const std::string& stored_key, std::span<const Hash> digests);
 
     const Vault vault_;
     const PolicyOptions policy_;
     DailyLimits limits_;
-    /// The treasury key in KMS or on a PKCS#11 token. Null until it is first used.
-    std::unique_ptr<DeviceKey> treasury_device_;
+    /// The treasury key in KMS or on a PKCS#11 token.
+    SigningDevice treasury_device_{[key = policy_.treasury_key] { return open_device_key(key); }};
 };
 
 }  // namespace otento::custody
