@@ -105,6 +105,7 @@ const SCENARIOS = {
             assert.deepEqual([account.outputs.Endpoint, await operations.warnings()], ['https://ledger.example.com:8545', []]);
         });
         step('the cluster grows to five nodes', () => operations.scale(5));
+        step('five nodes are upgraded', () => operations.upgrade());
         step('the cluster shrinks to three nodes', () => operations.scale(3));
     },
 
@@ -112,13 +113,10 @@ const SCENARIOS = {
         // The emulator's S3 needs minutes to serve every small block file to seven tasks that rebuild their history at once.
         delete account.ecs.env.OTENTO_SNAPSHOT_BYTES;
         step('the first deployment', () => operations.create());
-        for (const nodes of [1, 2]) {
+        for (const nodes of [1, 2, 9, 4, 3]) {
             step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
             step(`${nodes} nodes are upgraded`, () => operations.upgrade());
-        }
-        for (const nodes of [9, 4, 3]) {
-            step(`the cluster changes to ${nodes} nodes`, () => operations.scale(nodes));
-            step(`${nodes} nodes keep the archive current`, () => operations.archived());
+            if (nodes > 2) step(`${nodes} nodes keep the archive current`, () => operations.archived());
         }
     },
 
