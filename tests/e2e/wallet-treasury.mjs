@@ -168,6 +168,17 @@ function testRenewals() {
         await finish(aoi, '/api/admin/period', {});
         await settled();
         assert.deepEqual(await allowances(chidori, daichi), [0, 0]);
+        const joiner = await join('Nagi');
+        await settled();
+        for (const active of [false, true]) {
+            for (const user of [daichi, joiner]) await setActive(user, active);
+            await settled();
+        }
+        assert.deepEqual(await allowances(daichi, joiner), [0, 120], 'enabling a user returns only what has not expired');
+        await setActive(joiner, false);
+        daichi = await wallet.person('Daichi');
+        await keepSessions(wallet);
+        await settled();
     });
 
     step('after three months of downtime, one renewal runs and reports the limit of the signer', async () => {

@@ -38,7 +38,7 @@ constexpr std::string_view UPSERT_GRANT = R"(
 
 constexpr std::string_view SELECT_QUEUED_USER = R"(
     SELECT p.address, p.active, {}, g.first_day, g.amount, g.revoked, g.changes,
-           (SELECT 1 FROM allowance_batches WHERE payment = g.payment)
+           (SELECT 1 FROM allowance_batches WHERE payment = g.payment), g.expired_day
     FROM people p LEFT JOIN allowance_grants g ON g.address = p.address WHERE p.id = $1)";
 
 constexpr std::string_view SELECT_GIVEN =
@@ -111,17 +111,20 @@ Outcome<std::vector<Change>> plan_changes(const Services& services, const Schedu
             Change change{
                 .user_id = ids[i], .grant = {.address = row.text(0)}, .number = row.number(6)};
             const bool was_granted = row.number(3) == day;
+            const bool was_revoked = row.number(5) != 0;
             if (row.number(7) != 0) {
                 busy.push_back(ids[i]);
             } else if (row.number(1) == 0) {
                 out.push_back(std::move(change));
-            } else if (is_running && (!was_granted || row.number(5) != 0)) {
+            } else if (is_running && (!was_granted || (was_revoked && row.number(8) != day))) {
                 const std::string amount = row.text(was_granted ? 4 : 2);
                 change.grant.first_day = day;
                 change.value = change.grant.amount =
                     amount.empty() ? schedule.amount : stored_amount(amount);
                 if (!was_granted) {
-                    first_grants.push_back({ids[i], change.value, stored_amount(row.text(4))});
+                    // A user who returns in a later period counts like one who joins.
+                    first_grants.push_back({ids[i], change.value,
+                                            was_revoked ? uint256{} : stored_amount(row.text(4))});
                 }
                 out.push_back(std::move(change));
             }

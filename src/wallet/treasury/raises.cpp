@@ -120,8 +120,16 @@ Outcome<std::set<std::string>> count_raises(const Services& services,
     return waiting;
 }
 
-Outcome<void> propose_raises(const Services& services) {
+Outcome<void> update_raise_proposals(const Services& services) {
     TRY_VOID(lock_users_for_raises(services.database));
+    TRY(const auto open, services.database.run("SELECT id FROM proposals WHERE kind = $1",
+                                               {std::string(RAISE_ACTION)}));
+    for (const sql::Row& proposal : open) {
+        TRY(const auto waiting, read_waiting(services.database, proposal.text(0)));
+        if (waiting.empty()) {
+            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), proposal.text(0)));
+        }
+    }
     TRY(const auto raises, read_waiting(services.database, ""));
     if (raises.empty()) {
         return {};

@@ -12,15 +12,17 @@ namespace otento::treasury {
 
 /// The kind of such a raise in the audit log and in proposals.
 inline constexpr const char* RAISE_ACTION = "raise";
-/// An SQL expression that is 1 if propose_raises() has something to do, and NULL otherwise.
-inline constexpr std::string_view HAS_UNPROPOSED_RAISES =
-    "(SELECT 1 FROM allowance_raises WHERE wanted <> '' AND proposal = '' LIMIT 1)";
+/// An SQL expression that is 1 if update_raise_proposals() has something to do, and NULL otherwise.
+inline constexpr std::string_view HAS_OUTDATED_RAISES = R"(coalesce(
+    (SELECT 1 FROM allowance_raises WHERE wanted <> '' AND proposal = '' LIMIT 1),
+    (SELECT 1 FROM proposals q WHERE q.kind = 'raise' AND NOT EXISTS (
+        SELECT 1 FROM allowance_raises r WHERE r.wanted <> '' AND r.proposal = q.id) LIMIT 1)))";
 
 /// A user's first allowance of a period.
 struct FirstGrant {
     std::string user_id{};
     uint256 amount{};
-    uint256 previous{};  ///< The user's last scheduled allowance, or 0.
+    uint256 previous{};  ///< The user's last scheduled allowance, or 0 if it was removed.
 };
 
 /// Keeps users from changing until the transaction ends, if an approval limit is set. Call it
@@ -31,9 +33,10 @@ struct FirstGrant {
 /// returns the users whose grants must wait for an approval.
 [[nodiscard]] Outcome<std::set<std::string>> count_raises(const Services& services,
                                                           std::span<const FirstGrant> grants);
-/// Makes one proposal for all users who have begun to wait.
-[[nodiscard]] Outcome<void> propose_raises(const Services& services);
-/// Carries out a proposal of propose_raises(), which queues its users again.
+/// Withdraws the proposals in which no user waits any more, and makes one proposal for all users
+/// who have begun to wait.
+[[nodiscard]] Outcome<void> update_raise_proposals(const Services& services);
+/// Carries out such a proposal, which queues its users again.
 [[nodiscard]] Outcome<Submission> approve_raises(const AdminContext& context,
                                                  payments::AuditRecord record);
 

@@ -20,7 +20,7 @@ struct AllowanceState {
     bool has_queue = false;
     bool has_retries = false;
     bool has_batches = false;
-    bool has_unproposed_raises = false;
+    bool has_outdated_raises = false;
     std::string renewal_state{};  ///< The state of the payment that started the period.
 };
 
@@ -30,7 +30,7 @@ Outcome<AllowanceState> read_allowance_state(const Services& services) {
            (SELECT min(waiting) + 1 FROM allowance_queue), (SELECT max(waiting) FROM allowance_queue),
            (SELECT 1 FROM allowance_batches LIMIT 1),
            (SELECT state FROM payments WHERE id = s.payment), {})",
-        HAS_LOST_CALLS, HAS_UNPROPOSED_RAISES);
+        HAS_LOST_CALLS, HAS_OUTDATED_RAISES);
     TRY(const sql::Row row, read_schedule_row(services.database, OTHERS));
     constexpr size_t FIRST = SCHEDULE_COLUMN_COUNT;
     return AllowanceState{.schedule = schedule_from_row(row, services.now_ms),
@@ -38,7 +38,7 @@ Outcome<AllowanceState> read_allowance_state(const Services& services) {
                           .has_queue = row.number(FIRST + 1) == 1,
                           .has_retries = row.number(FIRST + 2) == 2,
                           .has_batches = row.number(FIRST + 3) != 0,
-                          .has_unproposed_raises = row.number(FIRST + 5) != 0,
+                          .has_outdated_raises = row.number(FIRST + 5) != 0,
                           .renewal_state = row.text(FIRST + 4)};
 }
 
@@ -125,8 +125,8 @@ Outcome<Progress> take_allowance_step(const Services& services, AllowanceState& 
     if (state.has_queue) {
         return work_off_queue(services, schedule);
     }
-    if (state.has_unproposed_raises) {
-        TRY_VOID(propose_raises(services));
+    if (state.has_outdated_raises) {
+        TRY_VOID(update_raise_proposals(services));
     }
     if (!state.has_retries && !state.has_batches && !schedule.is_due(services.now_ms)) {
         schedule.failure.clear();
@@ -142,8 +142,7 @@ Outcome<bool> has_allowance_work(const Services& services) {
     const bool is_open =
         schedule.is_due(services.now_ms) || state.has_retries || !schedule.failure.empty();
     return state.has_lost_calls || state.has_queue || state.has_batches || schedule.zone_changed ||
-           state.has_unproposed_raises ||
-           state.renewal_state == to_string(Payment::State::failed) ||
+           state.has_outdated_raises || state.renewal_state == to_string(Payment::State::failed) ||
            (is_open && is_over(schedule.retry_ms, ALLOWANCE_RETRY_MS, services.now_ms));
 }
 

@@ -213,9 +213,27 @@ TEST_F(RaiseTest, an_approval_does_not_cover_a_later_move) {
     EXPECT_EQ(users_with("60"), 0);
     EXPECT_EQ(count("proposals WHERE amount = '56'"), 1);
     move("id = '" + jo.id + "'", "");
+    EXPECT_EQ(approve(genki).error().code, PROPOSAL_OBSOLETE);
     renew(1);
     EXPECT_EQ(users_with("4"), 1) << "a user who is moved back stops waiting";
-    EXPECT_EQ(approve(genki).error().code, PROPOSAL_OBSOLETE);
+    EXPECT_EQ(count("proposals"), 0);
+    EXPECT_EQ(count("deeds WHERE action = 'raise' AND step = 'withdrew'"), 1);
+}
+
+TEST_F(RaiseTest, a_user_who_returns_in_a_later_period_counts_in_full) {
+    const auto set_active = [&](int64_t active, uint64_t month) {
+        ASSERT_TRUE(database->run("UPDATE people SET active = $2 WHERE id = $1", {jo.id, active}));
+        renew(month);
+    };
+    set_active(0, 0);
+    set_active(1, 0);
+    renew(1);
+    EXPECT_EQ(used_by(genki), uint256(0));
+    set_active(0, 1);
+    renew(2);
+    set_active(1, 2);
+    EXPECT_EQ(users_with("4"), 5);
+    EXPECT_EQ(used_by(genki), uint256(4));
 }
 
 TEST_F(RaiseTest, an_approved_change_covers_only_the_users_that_it_counted) {
