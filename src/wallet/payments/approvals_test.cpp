@@ -80,6 +80,12 @@ TEST_F(ApprovalsTest, logs_who_proposed_approved_and_withdrew_with_the_outcome) 
               "withdrew the proposal of Aoi to set the approval limit to 101 SUN");
 }
 
+TEST_F(ApprovalsTest, keeps_an_id_that_distinguishes_an_account) {
+    const std::string description = "changed Kim (kim@x, ID " + kim.id + ")";
+    ASSERT_TRUE(record_audit_event(*database, aoi, description));
+    EXPECT_EQ(latest_event().description, description);
+}
+
 TEST_F(ApprovalsTest, pages_and_searches_the_log_and_rejects_changes_to_it) {
     ASSERT_TRUE(
         database->run("INSERT INTO deeds(id, person, deed, at_ms) VALUES ('old', $1, $2, 1)",

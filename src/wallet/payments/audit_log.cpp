@@ -34,14 +34,15 @@ constexpr std::string_view SELECT_AUDIT_EVENTS = R"(
            OR (d.search_text = '' AND replace(lower(d.deed), ' ', '') LIKE $3 ESCAPE '\'))
     ORDER BY d.at_ms DESC, d.id DESC LIMIT $4)";
 
-/// Replaces the user IDs in a description, as earlier releases wrote them, with names.
+/// Replaces the user IDs in a description, as earlier releases wrote them, with names. An ID that
+/// follows the word "ID" stays, because it distinguishes accounts with the same name.
 Outcome<std::string> with_user_names(sql::Database& database, std::string_view text) {
     std::string out;
     while (!text.empty()) {
         const size_t digits = std::min(text.find_first_not_of("0123456789abcdef"), text.size());
         std::string word(text.substr(0, std::max<size_t>(digits, 1)));
         text.remove_prefix(word.size());
-        if (digits == USER_ID_DIGITS) {
+        if (digits == USER_ID_DIGITS && !out.ends_with("ID ")) {
             TRY(word, user_label(database, word));
         }
         out += word;
