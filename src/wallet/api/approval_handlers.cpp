@@ -151,7 +151,7 @@ void add_approval_routes(std::vector<Route>& out) {
     out.push_back({.method = "POST",
                    .path = "/api/admin/withdraw",
                    .access = Access::admin,
-                   .description = "Withdraw a proposal without carrying it out",
+                   .description = "Withdraw or decline a proposal without carrying it out",
                    .fields = {{"id", "The proposal's ID"}},
                    .response_description = "An empty object.",
                    .handler = post_withdrawal});

@@ -23,6 +23,7 @@ Outcome<std::vector<Employee>> read_employees(const table::File& file) {
     std::vector<Employee> out;
     std::vector<table::Problem> problems;
     std::map<std::string, const table::Record*> by_email;
+    std::map<std::string, const table::Record*> with_department;
     for (const table::Record& record : *records) {
         if (record.is_total) {
             continue;
@@ -37,12 +38,22 @@ Outcome<std::vector<Employee>> read_employees(const table::File& file) {
                 {record.line, record.problem.empty() ? valid.error().text : record.problem});
             continue;
         }
-        const table::Record& first =
-            *by_email.emplace(normalize_email(record.email), &record).first->second;
+        const std::string email = normalize_email(record.email);
+        const table::Record& first = *by_email.emplace(email, &record).first->second;
         if (&first != &record && search_form(first.name) != search_form(record.name)) {
             problems.push_back(
                 {record.line,
                  fmt::format("line {} has the same email address with another name", first.line)});
+        } else if (const std::string_view department = trim_spaces(record.department);
+                   !department.empty()) {
+            // The department decides the allowance, so the order of the lines must not choose it.
+            const table::Record& other = *with_department.emplace(email, &record).first->second;
+            if (trim_spaces(other.department) != department) {
+                problems.push_back(
+                    {record.line,
+                     fmt::format("line {} has the same email address with another department",
+                                 other.line)});
+            }
         }
         out.push_back(std::move(employee));
     }

@@ -167,6 +167,11 @@ TEST_F(PayrollTest, imports_no_user_unless_every_line_is_valid) {
     const auto rejected = import_users(as(aoi), {"name,email\nMo,mo@x\n\nNo,no\nPo,MO@x"});
     EXPECT_NE(rejected.error().text.find("line 4: "), std::string::npos);
     EXPECT_NE(rejected.error().text.find("line 5: line 2 has the same"), std::string::npos);
+    const auto ambiguous = import_users(
+        as(aoi), {"name,email,department\nMo,mo@x,\nMo,mo@x,Lab\nMo,mo@x,Lab\nMo,mo@x,Sales"});
+    EXPECT_EQ(ambiguous.error().text,
+              "line 5: line 3 has the same email address with another department; no users were "
+              "imported");
     EXPECT_EQ(import_users(as(aoi), {"name,email\nMo,mo@x\nJo,jo@x"})->created, 1u);
 }
 
