@@ -24,7 +24,7 @@ const isCpp = (file) => /\.(cpp|hpp)$/.test(file);
 const BANNED = [
     [/\b(s?rand)\(/, /^$/, 'the C library random generator'],
     [/system_clock|steady_clock::now/, /^src\/\w+\/(base|node|runtime|lifecycle|etcd_orderer|backend|datadir|net|p2p|sync|machine|fleet_commands)\/|^tests\/|^apps\/|testing\/|_test\.cpp$/, 'a clock outside node/, sync/ and the network'],
-    [/std::(thread|jthread)\b/, /^src\/\w+\/(node|runtime|lifecycle|etcd_orderer|net|p2p|sync|conformance|benchmarks)\/|^src\/wallet\/api\/(payment_engine|task_pool)|^src\/wallet\/sql\/sqlite|^tests\/|^apps\/|_test\.cpp$/, 'a thread outside node/, sync/ and the network'],
+    [/std::(thread|jthread)\b/, /^src\/\w+\/(node|runtime|lifecycle|etcd_orderer|net|p2p|sync|conformance|benchmarks)\/|^src\/wallet\/api\/(payment_engine|task_pool)|^src\/wallet\/(sql\/sqlite|custody\/signing_device)|^tests\/|^apps\/|_test\.cpp$/, 'a thread outside node/, sync/ and the network'],
     [/std::(shared_)?mutex\b/, /^src\/\w+\/(base|node|runtime|net|p2p)\/|^tests\/|_test\.cpp$|testing\//, 'a mutex outside base/, node/ and the network'],
     [/\bthrow\b(?!.*\/\/)/, /^src\/\w+\/(net|p2p|jsonrpc|config|conformance|benchmarks)\/|^src\/server\/|^apps\/|^tests\/|_test\.cpp$|testing\//, 'an exception in the core'],
 ];
