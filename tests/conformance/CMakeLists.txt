@@ -22,6 +22,7 @@ foreach(archive state-frontier-constantinople state-istanbul-cancun state-cancun
 endforeach()
 conformance_test(state-long state-istanbul-cancun
   otento statetest ${vectors}/state-istanbul-cancun.tar.zst --only ${long_files} --fork Cancun --jobs 2)
+set_property(TEST conformance.state-long APPEND PROPERTY LABELS long)  # It runs only on request.
 
 # The longest begin first.
 set_tests_properties(conformance.state-istanbul-cancun conformance.state-long conformance.blockchain-pow-era PROPERTIES COST 150)
