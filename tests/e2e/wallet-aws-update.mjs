@@ -1,5 +1,6 @@
 // Updates a wallet stack of release ec390ea on an AWS emulator, and compares its login rules with those of a new stack. It also
-// runs the function that rotates the database's master password. No wallet runs here; wallet-aws.mjs does that.
+// rolls back a failed creation, and runs the function that rotates the database's master password.
+// No wallet runs here; wallet-aws.mjs does that.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -54,7 +55,7 @@ await suite("updating the wallet's stack on an emulator", async () => {
     const rds = await startRds();
     // The AWS CLI sleeps for 30 seconds if it finds a stack in progress, so its requests wait for the result instead.
     const gate = await startGate(cloud.url, () => until('the stacks have settled', async () =>
-        !/(CREATE|UPDATE|CLEANUP)_IN_PROGRESS/.test(await cloud.query('cloudformation', 'DescribeStacks', {})) || sleep(200), 20).catch(() => {}));
+        !/(CREATE|UPDATE|CLEANUP|ROLLBACK)_IN_PROGRESS/.test(await cloud.query('cloudformation', 'DescribeStacks', {})) || sleep(200), 20).catch(() => {}));
     cloud.env.AWS_ENDPOINT_URL_CLOUDFORMATION = gate.url;
     teardown((failed) => {
         gate.close();
@@ -73,8 +74,8 @@ await suite("updating the wallet's stack on an emulator", async () => {
     await cloud.ready();
     const [, Vpc] = /<vpcId>(.*?)</.exec(await cloud.query('ec2', 'CreateVpc', { CidrBlock: '10.0.0.0/16' }));
     const [, Subnets] = /<subnetId>(.*?)</.exec(await cloud.query('ec2', 'CreateSubnet', { VpcId: Vpc, CidrBlock: '10.0.1.0/24' }));
-    const create = (stack, template) => cloud.deploy(stack, template, { Vpc, Subnets, BalancerSubnets: Subnets, Image: 'otento-wallet:1',
-        Ledger: 'http://ledger.example:8545', Domain: 'coin.example', Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: stack });
+    const create = (stack, template, more = {}) => cloud.deploy(stack, template, { Vpc, Subnets, BalancerSubnets: Subnets, Image: 'otento-wallet:1',
+        Ledger: 'http://ledger.example:8545', Domain: 'coin.example', Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: stack, ...more });
 
     let names, relaxed;
     step('a stack of release ec390ea updates, keeps its data and login rules, and warns', async () => {
@@ -109,6 +110,29 @@ await suite("updating the wallet's stack on an emulator", async () => {
         assert.deepEqual(await loginRules('new', fresh), STRICT);
         await cloud.deploy('new', current, { Domain: 'pay.example' });
         assert.deepEqual([await loginRules('new', fresh), (await clientOf(fresh)).CallbackURLs], [STRICT, ['https://pay.example/callback']]);
+    });
+
+    step('a failed creation is rolled back, and leaves no database, user pool or usable key', async () => {
+        const leftovers = async () => {
+            const kms = (operation, input) => cloud.json('kms', `TrentService.${operation}`, input);
+            const keys = await Promise.all((await kms('ListKeys', {})).Keys.map(({ KeyId }) => kms('DescribeKey', { KeyId })));
+            return [keys.filter(({ KeyMetadata }) => KeyMetadata.KeyState === 'Enabled').length,
+                (await cognito('ListUserPools', { MaxResults: 60 })).UserPools.length,
+                (await cloud.query('rds', 'DescribeDBInstances', {})).match(/<DBInstanceArn>/g).length];
+        };
+        const before = await leftovers();
+        const broken = join(dir, 'broken.yaml');
+        writeFileSync(broken, readFileSync(current, 'utf8').replace(/^Outputs:/m, `  Failure:
+    Type: AWS::CloudFormation::Stack
+    DependsOn: [Service, Database, People, OfficeKey, MasterKey]
+    Properties: { TemplateURL: "${cloud.url}/templates/missing.yaml" }
+Outputs:`));
+        // The manual turns the database's deletion protection off for the creation. The emulator does not enforce it.
+        await assert.rejects(create('broken', broken, { ProtectDatabase: 'false' }), /^Failure: /m);
+        const { StackEvents } = await cloud.aws('cloudformation', 'describe-stack-events', '--stack-name', 'broken');
+        const seen = StackEvents.map((event) => `${event.LogicalResourceId} ${event.ResourceStatus}`);
+        for (const event of ['Database CREATE_COMPLETE', 'broken ROLLBACK_COMPLETE']) assert.ok(seen.includes(event), event);
+        assert.deepEqual(await leftovers(), before);
     });
 
     // The emulator does not call rotation functions, so the test sends the four documented events:

@@ -245,8 +245,9 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
             const { KeyMetadata } = await cloud.json('kms', 'TrentService.DescribeKey', { KeyId });
             check(KeyMetadata.KeyState === 'Enabled', `the key ${KeyId} is kept`);
         }
+        // The emulator accepts the snapshot's name, but restores nothing from it.
         const second = await deploy('second', { ExistingTreasuryKey: names.OfficeKey, ExistingMasterKey: names.MasterKey,
-            ExistingUserPool: names.People, StatusToken: ARN });
+            ExistingUserPool: names.People, DatabaseSnapshot: 'coin-final', StatusToken: ARN });
         check(!second.OfficeKey && !second.MasterKey && !second.People, 'the second stack creates no keys and no user pool');
         const [after] = await containersOf(second);
         for (const flag of ['--treasury-key', '--master-key', '--issuer', '--admins']) {
