@@ -31,7 +31,9 @@ async function sendEveryType(provider, wallet, accounts) {
     check(receipt.status === 1 && receipt.gasUsed === 21000n && sent.type === 2, 'ethers: an EIP-1559 transfer');
     check((await provider.getTransaction(sent.hash)).blockNumber === receipt.blockNumber,
         'ethers: transaction by hash');
-    check((await provider.getBlock('latest', true)).prefetchedTransactions.length > 0,
+    // Empty blocks may already follow the transfer, because a short chain grows when a client requests a receipt.
+    check((await provider.getBlock('latest')).number >= receipt.blockNumber, 'ethers: latest block');
+    check((await provider.getBlock(receipt.blockNumber, true)).prefetchedTransactions[0]?.hash === sent.hash,
         'ethers: block with transactions');
 
     const legacy = await (await wallet.sendTransaction({ to: wallet.address, type: 0 })).wait();
