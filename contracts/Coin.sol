@@ -22,12 +22,15 @@ contract Coin is ERC20Pausable, AccessControl {
     uint64 public period = 1;
     mapping(bytes32 ref => bool) public isUsed;
     mapping(address giver => Allowance) private _allowances;
+    /// The amount that an account without MINTER_ROLE may still mint.
+    mapping(address minter => uint256) public mintAllowance;
     uint8 private immutable _places;
 
     event Reference(bytes32 indexed ref);
     event Bonus(address indexed from, address indexed to, bytes32 indexed category, uint256 value, bytes32 messageHash);
     event AllowanceGranted(uint64 indexed period, address indexed giver, uint256 value);
     event PeriodBegun(uint64 indexed period);
+    event MintAllowanceSet(address indexed minter, uint256 value);
 
     error ReferenceUsed(bytes32 ref);
     error AllowanceExceeded(address giver, uint256 left, uint256 wanted);
@@ -84,7 +87,20 @@ contract Coin is ERC20Pausable, AccessControl {
         emit PeriodBegun(++period);
     }
 
-    function mint(address to, uint256 value, bytes32 ref) external onlyRole(MINTER_ROLE) {
+    /// Lets an account without MINTER_ROLE mint up to `value` in total, replacing any unused remainder.
+    function setMintAllowance(address minter, uint256 value) external onlyRole(MINTER_ROLE) {
+        mintAllowance[minter] = value;
+        emit MintAllowanceSet(minter, value);
+    }
+
+    /// Creates coins. The caller needs MINTER_ROLE, or a mint allowance that covers `value`.
+    function mint(address to, uint256 value, bytes32 ref) external {
+        uint256 left = mintAllowance[msg.sender];
+        if (value != 0 && value <= left) {
+            mintAllowance[msg.sender] = left - value;
+        } else {
+            _checkRole(MINTER_ROLE);
+        }
         _use(ref);
         _mint(to, value);
     }

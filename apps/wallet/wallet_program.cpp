@@ -206,6 +206,11 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .help = "Maximum total of all payments, bonuses, mints, burns and allowances per UTC day "
                  "(default: no limit)",
          .commands = {"serve", "signer"}},
+        {.names = {"payroll-key-lines"},
+         .value = {number, options.payroll_key_lines},
+         .help = "Number of payroll lines from which the treasury key signs only the total, and "
+                 "the payroll key signs the lines; 0 means that the treasury key signs every line",
+         .commands = {"serve"}},
         {.names = {"signer"},
          .value = {path, options.signer_socket},
          .help = "Unix socket on which 'otento-wallet signer' listens (default: 'serve' starts its "

@@ -41,6 +41,7 @@ struct WalletOptions {
     std::vector<std::string> login_domains{};
     bool provisioned_only = false;
     uint32_t rate_limit = 1'000;
+    uint32_t payroll_key_lines = 100;
     std::string chat_url{};
     std::string slack_token_file{};
     std::string slack_url = "https://slack.com/api/";

@@ -116,6 +116,19 @@ await suite('the coin contract', async () => {
         await refused('AccessControlUnauthorizedAccount', by(juri).mint, stranger.address, 5, named('later'));
     });
 
+    step('a mint allowance lets an account without the role mint no more than its amount', async () => {
+        await refused('AccessControlUnauthorizedAccount', by(juri).setMintAllowance, juri.address, 10);
+        await refused('AccessControlUnauthorizedAccount', by(juri).mint, stranger.address, 0, named('nothing'));
+        check(await done(coin.setMintAllowance, juri.address, 10) === 'MintAllowanceSet', 'the allowance emits an event');
+        await done(by(juri).mint, stranger.address, 6, named('first line'));
+        await refused('ReferenceUsed', by(juri).mint, stranger.address, 1, named('first line'));
+        await refused('AccessControlUnauthorizedAccount', by(juri).mint, stranger.address, 5, named('second line'));
+        await refused('AccessControlUnauthorizedAccount', by(juri).burn, stranger.address, 1, named('second line'));
+        check(await coin.mintAllowance(juri.address) === 4n, 'only the successful mint reduced the allowance');
+        await done(coin.setMintAllowance, juri.address, 0);
+        await refused('AccessControlUnauthorizedAccount', by(juri).mint, stranger.address, 1, named('second line'));
+    });
+
     step('no coins move while the contract is paused', async () => {
         await done(coin.grantAllowances, [emi.address], [10]);
         await done(coin.pause);

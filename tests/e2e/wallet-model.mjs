@@ -4,7 +4,8 @@
 //
 //   node tests/e2e/wallet-model.mjs --seed 1 --seeds 20 --steps 80 [--postgres] [--verbose]
 //
-// A seed determines the steps and their outcomes. Only the moment at which a crash meets a request varies.
+// A seed determines the steps and their outcomes. Only the moment at which a crash meets a request varies. With an odd seed,
+// the payroll key pays every run of two or more lines.
 import { parseOptions } from './lib.mjs';
 import { onFailure, step, suite, teardown } from './suite.mjs';
 import { Sequence } from './wallet/sequence.mjs';
@@ -26,7 +27,8 @@ function advance(run) {
 
 for (let seed = options.seed; seed < options.seed + options.seeds; seed++) {
     await suite(`the wallet and its model, seed ${seed}`, async () => {
-        const wallet = await Wallet.start({ ...options, fileKeys: true, blockTime: 1 });
+        const wallet = await Wallet.start({ ...options, fileKeys: true, blockTime: 1,
+            flags: ['--payroll-key-lines', String(seed % 2 === 1 ? 2 : 0)] });
         teardown((failed) => wallet.end(failed));
         const run = new Sequence(wallet, seed);
         const printSteps = () => console.error(run.log.join('\n'));

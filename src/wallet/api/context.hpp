@@ -39,6 +39,8 @@ struct Settings {
     /// The HMAC secret that all wallet instances on the database share. Server::open() sets it.
     std::string shared_secret{};
     AccessSettings access{};
+    /// The number of lines from which the payroll key pays a run. Zero means never.
+    uint32_t payroll_key_lines = 0;
     /// Sends notifications, and matches chat accounts by their email addresses. May be null.
     std::shared_ptr<Notifier> notifier{};
 };
@@ -123,6 +125,8 @@ class Context {
     std::atomic<uint64_t> change_count = 0;
     /// When a user last sent a request. Background jobs that can wait take less time afterwards.
     std::atomic<uint64_t> last_request_ms = 0;
+    /// When the payroll key's unused mint allowance is next read from the ledger.
+    std::atomic<uint64_t> mint_allowance_due_ms = 0;
     payments::Outbox outbox;
     PaymentIntake intake{*this};
     LiveStreams live;

@@ -1,10 +1,12 @@
 // Handlers that upload, preview, confirm and report payroll batches.
 #include <wallet/api/uploads.hpp>
 
+#include <wallet/coin/coin.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/money/csv.hpp>
 #include <wallet/payments/approval_limit.hpp>
 #include <wallet/payments/payroll.hpp>
+#include <wallet/payments/payroll_key.hpp>
 #include <wallet/payments/payroll_queue.hpp>
 
 #include <algorithm>
@@ -294,7 +296,29 @@ void add_payroll_report_routes(std::vector<Route>& out) {
 }  // namespace
 
 payments::Outcome<bool> run_payroll_job(Context& context, sql::Database& database) {
-    return payments::pay_queued_lines(database, context.signer(), context.coin);
+    return payments::pay_queued_lines(database, context.signer(), context.coin,
+                                      context.settings.payroll_key_lines);
+}
+
+// The ledger decides, because a restored database may know nothing of the allowance.
+payments::Outcome<bool> revoke_unused_mint_allowance(Context& context, sql::Database& database) {
+    constexpr uint64_t CHECK_INTERVAL_MS = 2'000;
+    // Other jobs wake this one far more often than it should run.
+    if (payments::now_ms() < context.mint_allowance_due_ms || context.outbox.status().behind) {
+        return false;
+    }
+    context.mint_allowance_due_ms = payments::now_ms() + CHECK_INTERVAL_MS;
+    TRY(const auto key, payments::find_idle_payroll_key(database));
+    if (!key) {
+        return false;
+    }
+    TRY(const auto unused, payments::from_node(context.with_node([&](coin::NodeClient& node) {
+            return node.call(context.coin.contract, {coin::mint_allowance(*key)});
+        })));
+    if (!unused[0].is_zero()) {
+        TRY_VOID(payments::revoke_mint_allowance(database, context.signer(), context.coin));
+    }
+    return false;
 }
 
 void start_payroll_job(Request& request) {

@@ -29,6 +29,10 @@ void start_payroll_job(Request& request);
 /// The background job that pays the queued lines of confirmed payrolls.
 [[nodiscard]] payments::Outcome<bool> run_payroll_job(Context& context, sql::Database& database);
 
+/// The background job that revokes the mint allowance that a finished payroll has left unused.
+[[nodiscard]] payments::Outcome<bool> revoke_unused_mint_allowance(Context& context,
+                                                                   sql::Database& database);
+
 /// Appends the routes of payroll_handlers.cpp to the route table.
 void add_payroll_routes(std::vector<Route>& out);
 

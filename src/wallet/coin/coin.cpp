@@ -21,6 +21,11 @@ uint256 word(const Hash& hash) {
     return uint256::from(hash);
 }
 
+bool is_error(BytesView revert_data, std::string_view signature) {
+    return revert_data.size() >= 4 &&
+           std::ranges::equal(revert_data.first(4), selector_of(signature));
+}
+
 std::string format_units(const uint256& value, unsigned decimals) {
     std::string out = value.to_decimal();
     if (decimals != 0) {
@@ -52,6 +57,10 @@ Bytes mint(const Address& to, const uint256& value, const Hash& ref) {
     return encode_call("mint(address,uint256,bytes32)", {word(to), value, word(ref)});
 }
 
+Bytes set_mint_allowance(const Address& minter, const uint256& value) {
+    return encode_call("setMintAllowance(address,uint256)", {word(minter), value});
+}
+
 Bytes burn(const Address& from, const uint256& value, const Hash& ref) {
     return encode_call("burn(address,uint256,bytes32)", {word(from), value, word(ref)});
 }
@@ -77,6 +86,10 @@ Bytes balance_of(const Address& account) {
 
 Bytes bonus_allowance(const Address& account) {
     return encode_call("bonusAllowance(address)", {word(account)});
+}
+
+Bytes mint_allowance(const Address& account) {
+    return encode_call("mintAllowance(address)", {word(account)});
 }
 
 Bytes total_supply() {
@@ -123,7 +136,8 @@ std::vector<Hash> event_topics(bool movements_only) {
     std::vector<Hash> out{topic_of(TRANSFER_EVENT), topic_of(BONUS_EVENT)};
     if (!movements_only) {
         out.insert(out.end(), {topic_of(ALLOWANCE_EVENT), topic_of("PeriodBegun(uint64)"),
-                               topic_of("Paused(address)"), topic_of("Unpaused(address)")});
+                               topic_of("Paused(address)"), topic_of("Unpaused(address)"),
+                               topic_of("MintAllowanceSet(address,uint256)")});
     }
     return out;
 }
@@ -135,14 +149,16 @@ std::optional<Address> read_allowance_event(const std::vector<Hash>& topics) {
                : std::nullopt;
 }
 
+bool is_unauthorized(BytesView revert_data) {
+    return is_error(revert_data, "AccessControlUnauthorizedAccount(address,bytes32)");
+}
+
 std::string describe_revert(BytesView data, unsigned decimals) {
     const BytesView arguments = data.subspan(std::min<size_t>(4, data.size()));
     const auto argument = [&](size_t index) {
         return format_units(word_at(arguments, index).value_or(uint256{}), decimals);
     };
-    const auto is = [&](std::string_view signature) {
-        return data.size() >= 4 && std::ranges::equal(data.first(4), selector_of(signature));
-    };
+    const auto is = [&](std::string_view signature) { return is_error(data, signature); };
     if (is("ERC20InsufficientBalance(address,uint256,uint256)")) {
         return fmt::format("insufficient funds: the balance is {}, but {} is required", argument(1),
                            argument(2));
@@ -163,7 +179,7 @@ std::string describe_revert(BytesView data, unsigned decimals) {
     if (is("ExpectedPause()")) {
         return "cannot resume the coin because it is not paused";
     }
-    if (is("AccessControlUnauthorizedAccount(address,bytes32)")) {
+    if (is_unauthorized(data)) {
         return "the treasury key lacks the contract role that this operation requires";
     }
     return data.empty()

@@ -20,6 +20,8 @@ namespace otento::coin {
                                const Hash& message_hash);
 /// Encodes a call that creates coins for `to`. The contract accepts each `ref` only once.
 [[nodiscard]] Bytes mint(const Address& to, const uint256& value, const Hash& ref);
+/// Encodes a call that lets `minter` mint up to `value` in total without the minter role.
+[[nodiscard]] Bytes set_mint_allowance(const Address& minter, const uint256& value);
 /// Encodes a call that destroys coins of `from`. The contract accepts each `ref` only once.
 [[nodiscard]] Bytes burn(const Address& from, const uint256& value, const Hash& ref);
 /// Encodes a call that sets the bonus allowance of each giver to the value at the same index.
@@ -34,6 +36,8 @@ namespace otento::coin {
 [[nodiscard]] Bytes balance_of(const Address& account);
 /// Encodes a read-only call that returns an account's remaining bonus allowance.
 [[nodiscard]] Bytes bonus_allowance(const Address& account);
+/// Encodes a read-only call that returns the amount that an account without the role may mint.
+[[nodiscard]] Bytes mint_allowance(const Address& account);
 /// Encodes a read-only call that returns the total supply.
 [[nodiscard]] Bytes total_supply();
 /// Encodes a read-only call that returns 1 if the coin is paused, and 0 otherwise.
@@ -63,6 +67,8 @@ struct Event {
 /// Returns the account whose allowance an AllowanceGranted log sets, or nothing for other logs.
 [[nodiscard]] std::optional<Address> read_allowance_event(const std::vector<Hash>& topics);
 
+/// Returns true if revert data says that the caller lacks a role, or a sufficient mint allowance.
+[[nodiscard]] bool is_unauthorized(BytesView revert_data);
 /// Turns the revert data of a failed contract call into a message for the user.
 /// @param decimals  The coin's number of decimal places, used to format amounts.
 [[nodiscard]] std::string describe_revert(BytesView data, unsigned decimals);

@@ -51,6 +51,17 @@ uint256 saturating_sum(const uint256& a, const uint256& b) {
     return a + b < a ? uint256{} - uint256(1) : a + b;
 }
 
+/// Returns the totals to which an owner's charges are added, each with its limit or zero.
+std::vector<std::pair<std::string, uint256>> limits_of(const PolicyOptions& policy,
+                                                       const std::string& owner) {
+    if (owner == MINT_ALLOWANCES) {
+        return {{owner, policy.total_daily_limit}};
+    }
+    const bool is_user = owner != TREASURY_ID && owner != PAYROLL_KEY_ID;
+    return {{owner, is_user ? policy.user_daily_limit : uint256{}},
+            {COMPANY, policy.total_daily_limit}};
+}
+
 SignError storage_error(const sql::Failure& failure) {
     return {"the signer cannot store its daily totals: " + failure.text};
 }
@@ -144,7 +155,7 @@ Result<void, SignError> DailyLimits::charge(const std::string& owner,
     if (!*exceeded) {
         return {};
     }
-    const bool company = **exceeded == COMPANY;
+    const bool company = **exceeded == COMPANY || **exceeded == MINT_ALLOWANCES;
     return Err(SignError{
         .text = fmt::format(
             "the {} daily limit of {} would be exceeded; the limit resets at midnight UTC",
@@ -173,11 +184,8 @@ sql::DbResult<std::optional<std::string>> DailyLimits::try_charge(
         }
         rows[i].insert(rows[i].end(), {owner, after.to_decimal(), candidates});
     }
-    const std::pair<std::string, uint256> limits[] = {
-        {owner, owner == TREASURY_ID ? uint256{} : policy_.user_daily_limit},
-        {COMPANY, policy_.total_daily_limit}};
     std::map<std::string, uint256> totals;
-    for (const auto& [name, limit] : limits) {
+    for (const auto& [name, limit] : limits_of(policy_, owner)) {
         TRY(const uint256 total, read_total(name));
         totals[name] = saturating_sum(total, added);
         if (!limit.is_zero() && totals[name] > limit) {
@@ -234,7 +242,7 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
         if (decided[i]) {
             const uint256 kept = std::min(moved[i], charged);
             closed.push_back({day_, rows[i].text(0), rows[i].number(1), kept.to_decimal()});
-            for (const std::string& name : {rows[i].text(2), std::string(COMPANY)}) {
+            for (const auto& [name, limit] : limits_of(policy_, rows[i].text(2))) {
                 freed[name] = saturating_sum(freed[name], charged - kept);
             }
         }

@@ -12,6 +12,10 @@
 
 namespace otento::custody {
 
+/// The owner under which mint allowances are charged. They have a total of their own, which the
+/// company-wide limit also bounds, because the company's total counts the mints that use them.
+inline constexpr const char* MINT_ALLOWANCES = "mint allowances";
+
 /// A signed transaction and the amount with which it counts toward the limits.
 struct Charge {
     Address sender{};

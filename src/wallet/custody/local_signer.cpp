@@ -17,15 +17,31 @@ Result<NewKey, std::string> LocalSigner::make_key(const std::string& owner) {
         TRY(const crypto::PublicKey key, opened->public_key());
         return NewKey{.stored_key = device, .address = crypto::address_of(key)};
     }
-    // An account that a database restore has lost gets its key back only if this label never
-    // changes. The treasury's key exists before the contract does, and is in every backup.
+    // The treasury's key exists before the contract does, and is in every backup.
     const Hash key =
-        owner == TREASURY_ID
-            ? crypto::generate_secret_key()
-            : vault_.derive_key(fmt::format("otento-wallet account key\n{}\n{}\n{}",
-                                            policy_.chain_id, to_hex(policy_.contract), owner));
+        owner == TREASURY_ID ? crypto::generate_secret_key() : derive_account_key(owner);
     return NewKey{.stored_key = vault_.seal(key, owner),
                   .address = crypto::address_of(*crypto::public_key(key))};
+}
+
+// An account that a database restore has lost gets its key back only if this label never changes.
+Hash LocalSigner::derive_account_key(std::string_view owner) const {
+    return vault_.derive_key(fmt::format("otento-wallet account key\n{}\n{}\n{}", policy_.chain_id,
+                                         to_hex(policy_.contract), owner));
+}
+
+Result<AuthorizedCall, SignError> LocalSigner::authorize(const SignRequest& request) const {
+    auto call = authorize_call(request);
+    if (!call) {
+        return Err(SignError{.text = std::move(call).error(), .forbidden = true});
+    }
+    if (call->minter && *call->minter != crypto::address_of(*crypto::public_key(
+                                             derive_account_key(PAYROLL_KEY_ID)))) {
+        return Err(
+            SignError{.text = "the signing policy allows a mint allowance only for the payroll key",
+                      .forbidden = true});
+    }
+    return *call;
 }
 
 Result<Bytes, SignError> LocalSigner::sign(const SignRequest& request) {
@@ -61,18 +77,14 @@ Result<std::vector<Bytes>, SignError> LocalSigner::sign_for_owner(
     std::span<const SignRequest> requests, const std::vector<size_t>& positions) {
     const SignRequest& first = requests[positions.front()];
     std::vector<types::Transaction> transactions;
-    std::vector<uint256> amounts;
+    std::vector<AuthorizedCall> calls;
     for (const size_t position : positions) {
         const SignRequest& request = requests[position];
-        auto amount = authorize_call(request);
-        if (!amount) {
-            return Err(SignError{.text = std::move(amount).error(), .forbidden = true});
-        }
+        TRY(calls.emplace_back(), authorize(request));
         if (request.stored_key != first.stored_key) {
             return Err(SignError{.text = "the requests for one account name different keys",
                                  .forbidden = true});
         }
-        amounts.push_back(*amount);
         types::Transaction& transaction = transactions.emplace_back();
         transaction.chain_id = policy_.chain_id;
         transaction.nonce = request.nonce;
@@ -85,21 +97,23 @@ Result<std::vector<Bytes>, SignError> LocalSigner::sign_for_owner(
         return Err(SignError{.text = std::move(raws).error()});
     }
     std::vector<Charge> charges;
+    std::vector<Charge> allowances;
+    std::optional<Address> sender;  // One key has signed all of them.
     for (size_t i = 0; i < positions.size() && limits_.enabled(); ++i) {
-        if (amounts[i].is_zero()) {
+        if (calls[i].amount.is_zero()) {
             continue;
         }
         const Bytes& raw = (*raws)[i];
-        // One key has signed all of them.
-        const Address sender =
-            charges.empty()
-                ? types::recover_sender(*types::decode_transaction(raw)).value_or(Address{})
-                : charges.front().sender;
-        charges.push_back({.sender = sender,
-                           .nonce = requests[positions[i]].nonce,
-                           .transaction = crypto::keccak256(raw),
-                           .amount = amounts[i]});
+        if (!sender) {
+            sender = types::recover_sender(*types::decode_transaction(raw)).value_or(Address{});
+        }
+        (calls[i].minter ? allowances : charges)
+            .push_back({.sender = *sender,
+                        .nonce = requests[positions[i]].nonce,
+                        .transaction = crypto::keccak256(raw),
+                        .amount = calls[i].amount});
     }
+    TRY_VOID(limits_.charge(MINT_ALLOWANCES, allowances));
     TRY_VOID(limits_.charge(first.owner, charges));
     return *std::move(raws);
 }

@@ -31,6 +31,10 @@ class LocalSigner final : public Signer {
                                                             types::Transaction transaction);
 
   private:
+    /// Returns the private key of an owner other than the treasury.
+    [[nodiscard]] Hash derive_account_key(std::string_view owner) const;
+    /// Checks a request against the policy, apart from the daily limits.
+    [[nodiscard]] Result<AuthorizedCall, SignError> authorize(const SignRequest& request) const;
     /// Signs the requests of one owner, which are those at `positions`, and adds them to the daily
     /// totals. Returns one signed transaction for each position.
     [[nodiscard]] Result<std::vector<Bytes>, SignError> sign_for_owner(

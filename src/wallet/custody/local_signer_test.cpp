@@ -93,6 +93,33 @@ TEST_F(LocalSignerTest, enforces_daily_limits) {
     EXPECT_TRUE(signer.sign(pay(taro, "taro", 1)));
 }
 
+TEST_F(LocalSignerTest, bounds_the_payroll_key_and_its_allowances) {
+    const NewKey treasury = *signer.make_key(TREASURY_ID);
+    const NewKey payroll = *signer.make_key(PAYROLL_KEY_ID);
+    uint64_t nonce = 0;
+    const auto sign = [&](const std::string& owner, Bytes data) {
+        const NewKey& key = owner == TREASURY_ID ? treasury : payroll;
+        return signer
+            .sign({.owner = owner,
+                   .stored_key = key.stored_key,
+                   .nonce = nonce++,
+                   .data = std::move(data)})
+            .has_value();
+    };
+    EXPECT_FALSE(sign(TREASURY_ID, coin::set_mint_allowance(hanako.address, 1)));
+    EXPECT_FALSE(sign(PAYROLL_KEY_ID, coin::set_mint_allowance(payroll.address, 1)));
+    EXPECT_FALSE(sign(PAYROLL_KEY_ID, coin::burn(to, 1, {})));
+    EXPECT_FALSE(sign(PAYROLL_KEY_ID, coin::pause(true)));
+
+    EXPECT_TRUE(sign(TREASURY_ID, coin::set_mint_allowance(payroll.address, 1'400)));
+    EXPECT_FALSE(sign(TREASURY_ID, coin::set_mint_allowance(payroll.address, 101)));
+    EXPECT_TRUE(sign(PAYROLL_KEY_ID, coin::mint(to, 1'400, {})))
+        << "a payroll counts once, and not against the per-user limit";
+    EXPECT_FALSE(sign(PAYROLL_KEY_ID, coin::mint(to, 101, {})));
+    EXPECT_TRUE(sign(TREASURY_ID, coin::mint(to, 100, {})));
+    EXPECT_TRUE(sign(TREASURY_ID, coin::set_mint_allowance(payroll.address, 0)));
+}
+
 TEST_F(LocalSignerTest, counts_burns_and_allowances) {
     const NewKey treasury = *signer.make_key(TREASURY_ID);
     uint64_t nonce = 0;

@@ -8,26 +8,41 @@ namespace otento::custody {
 namespace {
 
 /// Where a contract function has the amount that counts toward the daily limits.
-enum class Amount { none, second_argument, second_array };
+enum class Amount { none, second_argument, second_array, mint_allowance };
+/// The keys that may call a contract function.
+enum class Callers { all_but_treasury, treasury, treasury_and_payroll };
 
 /// A contract function that the signer may sign calls to.
 struct Function {
     Bytes selector;
-    bool treasury_only;
+    Callers callers;
     Amount amount;
+
+    [[nodiscard]] bool allows(std::string_view owner) const {
+        if (callers == Callers::all_but_treasury) {
+            return owner != TREASURY_ID;
+        }
+        return owner == TREASURY_ID ||
+               (owner == PAYROLL_KEY_ID && callers == Callers::treasury_and_payroll);
+    }
 };
 
 const Function* function_of(BytesView data) {
     using coin::selector_of;
+    using enum Amount;
+    using enum Callers;
     static const Function FUNCTIONS[] = {
-        {selector_of("transferWithRef(address,uint256,bytes32)"), false, Amount::second_argument},
-        {selector_of("giveBonus(address,uint256,bytes32,bytes32)"), false, Amount::second_argument},
-        {selector_of("mint(address,uint256,bytes32)"), true, Amount::second_argument},
-        {selector_of("burn(address,uint256,bytes32)"), true, Amount::second_argument},
-        {selector_of("grantAllowances(address[],uint256[])"), true, Amount::second_array},
-        {selector_of("beginPeriod()"), true, Amount::none},
-        {selector_of("pause()"), true, Amount::none},
-        {selector_of("unpause()"), true, Amount::none},
+        {selector_of("transferWithRef(address,uint256,bytes32)"), all_but_treasury,
+         second_argument},
+        {selector_of("giveBonus(address,uint256,bytes32,bytes32)"), all_but_treasury,
+         second_argument},
+        {selector_of("mint(address,uint256,bytes32)"), treasury_and_payroll, second_argument},
+        {selector_of("setMintAllowance(address,uint256)"), treasury, mint_allowance},
+        {selector_of("burn(address,uint256,bytes32)"), treasury, second_argument},
+        {selector_of("grantAllowances(address[],uint256[])"), treasury, second_array},
+        {selector_of("beginPeriod()"), treasury, none},
+        {selector_of("pause()"), treasury, none},
+        {selector_of("unpause()"), treasury, none},
     };
     const auto found = std::ranges::find_if(FUNCTIONS, [&](const Function& one) {
         return data.size() >= 4 && std::ranges::equal(data.first(4), one.selector);
@@ -59,14 +74,14 @@ std::optional<uint256> sum_of_array(BytesView arguments, const uint256& offset) 
 
 }  // namespace
 
-Result<uint256, std::string> authorize_call(const SignRequest& request) {
+Result<AuthorizedCall, std::string> authorize_call(const SignRequest& request) {
     const Function* const function = function_of(request.data);
-    if (function == nullptr || function->treasury_only != (request.owner == TREASURY_ID)) {
+    if (function == nullptr || !function->allows(request.owner)) {
         return Err(std::string(
             "the signing policy does not allow this account to call this contract function"));
     }
     if (function->amount == Amount::none) {
-        return uint256{};
+        return AuthorizedCall{};
     }
     const BytesView arguments = BytesView(request.data).subspan(4);
     auto amount = coin::word_at(arguments, 1);
@@ -77,7 +92,11 @@ Result<uint256, std::string> authorize_call(const SignRequest& request) {
         return Err(std::string(
             "the signer rejected the contract call because its amount argument is missing"));
     }
-    return *amount;
+    AuthorizedCall out{.amount = *amount};
+    if (function->amount == Amount::mint_allowance) {
+        out.minter = coin::word_at(arguments, 0).value_or(uint256{}).to_address();
+    }
+    return out;
 }
 
 }  // namespace otento::custody

@@ -4,6 +4,7 @@
 #include <common/base/uint256.hpp>
 #include <wallet/custody/signer.hpp>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,8 +31,14 @@ struct PolicyOptions {
     std::vector<std::string> nodes{};
 };
 
-/// Checks that the request's owner may make its contract call, and returns the amount that counts
-/// toward the daily limits. The error message can be shown to the user.
-[[nodiscard]] Result<uint256, std::string> authorize_call(const SignRequest& request);
+/// What an authorized call does.
+struct AuthorizedCall {
+    uint256 amount{};  ///< The amount that counts toward the daily limits.
+    /// Set if the call gives this account a mint allowance of `amount`.
+    std::optional<Address> minter{};
+};
+/// Checks that the request's owner may call its contract function. The error message can be shown
+/// to the user.
+[[nodiscard]] Result<AuthorizedCall, std::string> authorize_call(const SignRequest& request);
 
 }  // namespace otento::custody

@@ -11,9 +11,12 @@
 
 namespace otento::custody {
 
-/// The owner ID of the treasury key, which holds the contract's administrative roles. All other key
-/// owners are users. The value is stored in the database and must not change.
+/// The owner ID of the treasury key, which holds the contract's administrative roles. The value is
+/// stored in the database and must not change.
 inline constexpr const char* TREASURY_ID = "office";
+/// The owner ID of the payroll key, which mints within an allowance that the treasury has signed.
+/// It must not change either. All other key owners are users.
+inline constexpr const char* PAYROLL_KEY_ID = "payroll";
 
 /// A newly created account key.
 struct NewKey {
@@ -25,8 +28,7 @@ struct NewKey {
 
 /// A request to sign one call to the coin contract.
 struct SignRequest {
-    /// The owner of the signing key: a user ID, or TREASURY_ID for the key that signs administrator
-    /// transactions.
+    /// The owner of the signing key: a user ID, TREASURY_ID or PAYROLL_KEY_ID.
     std::string owner{};
     /// The signing key as the database stores it: an encrypted private key, or the name of a KMS or
     /// PKCS#11 key.
@@ -52,7 +54,7 @@ class Signer {
     virtual ~Signer() = default;
 
     /// Creates a signing key for the account `owner`. It cannot be used to sign for another
-    /// account. A user's key depends only on the master key, the coin and `owner`.
+    /// account. Except for the treasury's, it depends only on the master key, the coin and `owner`.
     [[nodiscard]] virtual Result<NewKey, std::string> make_key(const std::string& owner) = 0;
     /// Returns the signed transaction, encoded for eth_sendRawTransaction.
     [[nodiscard]] virtual Result<Bytes, SignError> sign(const SignRequest& request) = 0;

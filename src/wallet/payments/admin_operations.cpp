@@ -21,7 +21,7 @@ constexpr std::string_view INSERT_OPERATIONS = R"(
 constexpr std::string_view SELECT_UNCONFIRMED = R"(
     SELECT o.event, p.state, o.amount, count(*), max(p.failure)
     FROM payments p CROSS JOIN admin_operations o
-    WHERE p.state = 'sending' AND p.signer = 'office' AND o.payment = p.id
+    WHERE p.state = 'sending' AND p.signer IN ('office', 'payroll') AND o.payment = p.id
     GROUP BY o.event, p.state, o.amount
     UNION ALL
     SELECT o.event, p.state, o.amount, count(*), max(p.failure)

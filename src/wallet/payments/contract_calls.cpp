@@ -54,6 +54,9 @@ Bytes encode_contract_call(const Coin& coin, const User& caller, const PaymentRe
         case Kind::grant:
             out = coin::grant_allowances(users, std::vector<uint256>(users.size(), request.amount));
             break;
+        case Kind::mint_allowance:
+            out = coin::set_mint_allowance(users[0], request.amount);
+            break;
         case Kind::period:
             out = coin::begin_period();
             break;
@@ -79,25 +82,28 @@ std::string reference_in(BytesView data) {
 
 Outcome<std::vector<std::optional<LostTransaction>>> find_lost_transactions(
     sql::Database& database, std::span<const ContractCall> calls) {
+    // The accounts of the issuer 'office' are the treasury's and the payroll key's.
+    constexpr std::string_view SELECT = R"(
+        SELECT raw, block, log_index, sender FROM lost_transactions l
+        WHERE ref = $1 AND (sender = $2 OR 2 = (
+            SELECT count(*) FROM people WHERE issuer = 'office' AND address IN (l.sender, $2))))";
     sql::Executions keys;
     for (const ContractCall& call : calls) {
         keys.push_back({reference_in(call.data), to_hex0x(call.sender)});
     }
-    TRY(const auto found,
-        database.run_each(
-            "SELECT raw, block, log_index FROM lost_transactions WHERE ref = $1 AND sender = $2",
-            std::move(keys)));
+    TRY(const auto found, database.run_each(SELECT, std::move(keys)));
     std::vector<std::optional<LostTransaction>> out(calls.size());
     for (size_t i = 0; i < calls.size(); ++i) {
         for (const sql::Row& row : found[i]) {
             const Bytes raw = from_hex(row.text(0)).value_or(Bytes{});
             if (const auto transaction = types::decode_transaction(raw)) {
-                out[i] =
-                    LostTransaction{.raw = raw,
-                                    .call = {.sender = calls[i].sender, .data = transaction->data},
-                                    .nonce = static_cast<int64_t>(transaction->nonce),
-                                    .block = row.number(1),
-                                    .log_index = row.number(2)};
+                out[i] = LostTransaction{
+                    .raw = raw,
+                    .call = {.sender = fixed_from_hex<20>(row.text(3)).value_or(Address{}),
+                             .data = transaction->data},
+                    .nonce = static_cast<int64_t>(transaction->nonce),
+                    .block = row.number(1),
+                    .log_index = row.number(2)};
             }
         }
     }
@@ -122,11 +128,13 @@ Outcome<void> adopt_lost_transaction(sql::Database& database, const std::string&
                                      const LostTransaction& lost) {
     constexpr std::string_view ADOPT = R"(
         UPDATE payments SET raw = $2, tx = $3, nonce = $4, block = $5, log_index = $6,
-                            state = 'done', failure = '', replay = 0
+                            state = 'done', failure = '', replay = 0,
+                            signer = coalesce((SELECT id FROM people WHERE address = $7), signer)
         WHERE id = $1 AND state NOT IN ('done', 'failed'))";
     return sql::transact(database, [&]() -> Outcome<void> {
-        TRY_VOID(database.run(ADOPT, {id, to_hex0x(lost.raw), to_hex0x(crypto::keccak256(lost.raw)),
-                                      lost.nonce, lost.block, lost.log_index}));
+        TRY_VOID(database.run(
+            ADOPT, {id, to_hex0x(lost.raw), to_hex0x(crypto::keccak256(lost.raw)), lost.nonce,
+                    lost.block, lost.log_index, to_hex0x(lost.call.sender)}));
         TRY_VOID(database.run("DELETE FROM lost_transactions WHERE ref = $1 AND sender = $2",
                               {reference_in(lost.call.data), to_hex0x(lost.call.sender)}));
         return {};

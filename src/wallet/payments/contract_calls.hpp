@@ -44,7 +44,8 @@ struct LostTransaction {
 };
 
 /// Returns, for each call, the lost transaction with the same sender and reference, if there is
-/// one. Its call data differs if the idempotency key was used for another request.
+/// one. The treasury and the payroll key count as one sender. The transaction's call data differs
+/// if the idempotency key was used for another request.
 [[nodiscard]] Outcome<std::vector<std::optional<LostTransaction>>> find_lost_transactions(
     sql::Database& database, std::span<const ContractCall> calls);
 /// Stores lost transactions. Of several with one sender and reference, it keeps the first.

@@ -40,6 +40,14 @@ bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
 }
 
+/// Returns the ID of the account whose key signs a request.
+std::string signer_of(const User& caller, const PaymentRequest& request) {
+    if (!requires_admin(request.kind)) {
+        return caller.id;
+    }
+    return request.uses_payroll_key ? PAYROLL_KEY_ID : TREASURY_ID;
+}
+
 /// Checks the rules for a payment request that need no database access.
 Outcome<void> validate_request(const User& caller, const PaymentRequest& request) {
     if (requires_admin(request.kind) && caller.role != Role::admin) {
@@ -210,7 +218,7 @@ class PaymentBatch {
             for (const std::string& id : request.users) {
                 recipients_.try_emplace(id);
             }
-            if (draft->owner != TREASURY_ID) {
+            if (!requires_admin(request.kind)) {
                 outstanding_.try_emplace(draft->owner);
             }
         }
@@ -287,7 +295,10 @@ class PaymentBatch {
             std::vector<Address> addresses;
             for (const std::string& id : request.users) {
                 const std::optional<Recipient>& user = recipients_.at(id);
-                if (!user || id == TREASURY_ID || (!user->active && !takes_away)) {
+                const bool is_eligible = id == PAYROLL_KEY_ID ? request.kind == Kind::mint_allowance
+                                                              : id != TREASURY_ID && user &&
+                                                                    (user->active || takes_away);
+                if (!user || !is_eligible) {
                     draft->result =
                         Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
                 } else if (id == draft->owner) {
@@ -337,7 +348,7 @@ class PaymentBatch {
 
     void check_funds(const Drafts& drafts) {
         for (Draft* draft : drafts) {
-            if (draft->owner == TREASURY_ID) {
+            if (requires_admin(draft->request().kind)) {
                 continue;
             }
             if (auto reserved = reserve(*draft, outstanding_.at(draft->owner)); !reserved) {
@@ -482,7 +493,7 @@ Outcome<std::vector<Outcome<CreatedPayment>>> create_batch(sql::Database& databa
     std::vector<Draft> drafts;
     for (const PaymentOrder& order : orders) {
         Draft draft{.order = &order,
-                    .owner = requires_admin(order.request->kind) ? TREASURY_ID : order.caller->id,
+                    .owner = signer_of(*order.caller, *order.request),
                     .hash = request_hash(*order.request)};
         if (auto valid = validate_request(*order.caller, *order.request); !valid) {
             draft.result = Err(std::move(valid).error());

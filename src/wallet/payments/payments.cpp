@@ -14,8 +14,8 @@
 namespace otento::payments {
 namespace {
 
-constexpr std::array<std::string_view, 8> KINDS{"transfer", "bonus",  "mint",  "burn",
-                                                "grant",    "period", "pause", "resume"};
+constexpr std::array<std::string_view, 9> KINDS{
+    "transfer", "bonus", "mint", "burn", "grant", "period", "pause", "resume", "mint_allowance"};
 constexpr std::array<std::string_view, 3> STATES{"sending", "done", "failed"};
 
 template <typename T, size_t N>

@@ -15,8 +15,8 @@ namespace otento::payments {
 
 /// The contract operation that a payment performs. `grant` sets bonus allowances, and `period`
 /// starts a new allowance period. All kinds except `transfer` and `bonus` need an administrator and
-/// are signed with the treasury key.
-enum class Kind { transfer, bonus, mint, burn, grant, period, pause, resume };
+/// are signed with the treasury key. `mint_allowance` lets the payroll key sign mints too.
+enum class Kind { transfer, bonus, mint, burn, grant, period, pause, resume, mint_allowance };
 /// Returns the name of a kind, as it is stored and shown in the API.
 [[nodiscard]] std::string_view to_string(Kind kind) noexcept;
 
@@ -39,6 +39,8 @@ struct PaymentRequest {
     /// on the caller. An administrator who repeats a treasury operation gets the original. Shared
     /// keys that differ only in a final "#N" are attempts at one payment, and at most one succeeds.
     bool shared_by_admins = false;
+    /// If true, the payroll key signs this mint instead of the treasury key.
+    bool uses_payroll_key = false;
 };
 
 /// A stored payment request and the state of its transaction.

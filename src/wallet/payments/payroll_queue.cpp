@@ -2,6 +2,7 @@
 
 #include <wallet/payments/admin_operations.hpp>
 #include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/payroll_key.hpp>
 #include <wallet/payments/payroll_recovery.hpp>
 
 #include <algorithm>
@@ -39,8 +40,8 @@ constexpr std::string_view SELECT_PENDING_LINE = R"(
         WHEN (SELECT 1 FROM admin_operations
               WHERE state <> 'created' AND state = 'queued' AND event = r.event LIMIT 1) = 1 THEN TRUE
         ELSE EXISTS (SELECT 1 FROM payments p CROSS JOIN admin_operations o
-                     WHERE p.state = 'sending' AND p.signer = 'office' AND o.payment = p.id
-                       AND o.event || '' = r.event) END)";
+                     WHERE p.state = 'sending' AND p.signer IN ('office', 'payroll')
+                       AND o.payment = p.id AND o.event || '' = r.event) END)";
 
 /// The payment of a line, or the reason why it has none.
 struct LineOutcome {
@@ -92,7 +93,8 @@ Outcome<std::vector<LineOutcome>> create_line_payments(sql::Database& database,
 
 }  // namespace
 
-Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer, const Coin& coin) {
+Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer, const Coin& coin,
+                               uint32_t payroll_key_lines) {
     TRY(const auto runs, database.run(SELECT_NEXT_RUN));
     if (runs.empty()) {
         return false;
@@ -110,10 +112,16 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
         if (lines.empty()) {
             return true;  // Another instance has finished this run.
         }
+        TRY(const LineSigner key,
+            choose_line_signer(database, signer, coin, run.text(0), payroll_key_lines));
+        if (key == LineSigner::undecided) {
+            return false;
+        }
         std::vector<PaymentRequest> requests;
         requests.reserve(lines.size());
         for (const sql::Row& line : lines) {
             requests.push_back(request_for_line(run, line));
+            requests.back().uses_payroll_key = key == LineSigner::payroll_key;
         }
         const uint64_t limit_ms = database.dialect() == sql::Dialect::sqlite
                                       ? SQLITE_TIME_LIMIT_MS

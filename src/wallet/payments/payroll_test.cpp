@@ -153,7 +153,7 @@ TEST_F(PayrollTest, continues_a_payroll_that_a_release_without_batches_has_start
     for (const char* table : {"batches", "lines", "runs", "legacy_payments"}) {
         ASSERT_TRUE(database->run(std::string("DROP TABLE payroll_") + table));
     }
-    ASSERT_TRUE(database->run("DELETE FROM migrations WHERE name = '301-payroll'"));
+    ASSERT_TRUE(database->run("DELETE FROM migrations WHERE name LIKE '%-payroll%'"));
     ASSERT_TRUE(prepare_tables(*database));
     EXPECT_TRUE(
         run_payroll(as(aoi, "april"), {"email,amount\nkim@x,2\njo@x,5\njo@x,5"}, "")->repeated);

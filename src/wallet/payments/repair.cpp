@@ -21,6 +21,10 @@ constexpr std::string_view FINISH_CHECKED = R"(
     UPDATE payments SET state = $2, failure = $3, block = $4, log_index = $5, replay = 0
     WHERE tx = $1 AND state NOT IN ('done', 'failed'))";
 
+constexpr std::string_view STORE_REISSUED = R"(
+    UPDATE payments SET nonce = $2, raw = $3, tx = $4, signer = $5, failure = '', replay = 0
+    WHERE id = $1)";
+
 types::Transaction transaction_of(const PendingPayment& payment) {
     return types::decode_transaction(from_hex(payment.raw).value_or(Bytes{}))
         .value_or(types::Transaction{});
@@ -52,7 +56,8 @@ Outcome<std::vector<const CheckedPayment*>> without_already_paid(
     return out;
 }
 
-/// Gives the displaced payments of one account new nonces. Call it in a transaction.
+/// Signs pending payments again with the next nonces of the account `owner`. Call it in a
+/// transaction.
 Outcome<void> reissue_for_account(const PaymentServices& services, const std::string& owner,
                                   std::vector<const CheckedPayment*> payments) {
     sql::Database& database = services.database;
@@ -60,7 +65,9 @@ Outcome<void> reissue_for_account(const PaymentServices& services, const std::st
     auto nonce = static_cast<uint64_t>(accounts[0].nonce);
     sql::Executions hashes;
     for (const CheckedPayment* one : payments) {
-        nonce = std::max(nonce, one->state.next_nonce);
+        if (one->payment.signer == owner) {
+            nonce = std::max(nonce, one->state.next_nonce);
+        }
         hashes.push_back({to_hex0x(one->payment.transaction)});
     }
     TRY(const auto current,
@@ -84,7 +91,7 @@ Outcome<void> reissue_for_account(const PaymentServices& services, const std::st
         const CheckedPayment& one = *payments[i];
         if (refused == raws.end()) {
             rows.push_back({one.payment.id, static_cast<int64_t>(nonce++), to_hex0x(*raws[i]),
-                            to_hex0x(crypto::keccak256(*raws[i]))});
+                            to_hex0x(crypto::keccak256(*raws[i])), owner});
         } else if (refused->error().forbidden) {
             TRY_VOID(database.run(FINISH_CHECKED, finished_row(one, refused->error().text)));
         } else {
@@ -94,9 +101,7 @@ Outcome<void> reissue_for_account(const PaymentServices& services, const std::st
                                       refused->error().text));
         }
     }
-    TRY_VOID(database.run_each(
-        "UPDATE payments SET nonce = $2, raw = $3, tx = $4, failure = '', replay = 0 WHERE id = $1",
-        std::move(rows)));
+    TRY_VOID(database.run_each(STORE_REISSUED, std::move(rows)));
     TRY_VOID(database.run("UPDATE people SET nonce = $2 WHERE id = $1",
                           {owner, static_cast<int64_t>(nonce)}));
     return {};
@@ -149,11 +154,21 @@ Outcome<void> finish_reverted(const PaymentServices& services,
         }
     }
     sql::Executions rows;
+    std::vector<const CheckedPayment*> uncovered;
     for (size_t i = 0; i < failed.size(); ++i) {
-        rows.push_back(
-            finished_row(*failed[i], coin::describe_revert(reasons[i], services.coin.decimals)));
+        // The simulation gives no reason if the mint allowance has been raised in the meantime.
+        if (failed[i]->payment.signer == PAYROLL_KEY_ID &&
+            (reasons[i].empty() || coin::is_unauthorized(reasons[i]))) {
+            uncovered.push_back(failed[i]);
+        } else {
+            rows.push_back(finished_row(*failed[i],
+                                        coin::describe_revert(reasons[i], services.coin.decimals)));
+        }
     }
     return sql::transact(services.database, [&]() -> Outcome<void> {
+        if (!uncovered.empty()) {
+            TRY_VOID(reissue_for_account(services, TREASURY_ID, uncovered));
+        }
         TRY_VOID(services.database.run_each(FINISH_CHECKED, std::move(rows)));
         return {};
     });
@@ -177,6 +192,7 @@ Outcome<void> reissue_displaced(const PaymentServices& services,
 Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayment& first) {
     const PendingPayment& payment = first.payment;
     const bool is_treasury = payment.signer == TREASURY_ID;
+    const bool is_user = !is_treasury && payment.signer != PAYROLL_KEY_ID;
     const uint64_t begin = first.state.next_nonce;
     const uint64_t end = std::min(payment.nonce, begin + FILLERS_AT_ONCE_MAX);
     // A user requests all payments that their key signs, so the index on `person` finds them.
@@ -184,7 +200,7 @@ Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayme
         services.database.run(
             std::string("SELECT 1 FROM payments WHERE signer = $1 AND nonce >= $2 AND nonce < $3 "
                         "AND state <> 'failed'") +
-                (is_treasury ? "" : " AND person = $1") + " LIMIT 1",
+                (is_user ? " AND person = $1" : "") + " LIMIT 1",
             {payment.signer, static_cast<int64_t>(begin), static_cast<int64_t>(end)}));
     TRY(const auto keys,
         services.database.run("SELECT sealed_key FROM people WHERE id = $1", {payment.signer}));

@@ -28,7 +28,8 @@ struct CheckedPayment {
 [[nodiscard]] Outcome<void> finish_succeeded(const PaymentServices& services,
                                              std::span<const CheckedPayment> payments);
 /// Marks payments whose transaction reverted as failed, with the contract's reason. A payment that
-/// an earlier transaction has already made is done instead. The index must include their blocks.
+/// an earlier transaction has already made is done instead, and the treasury signs a mint that
+/// exceeded the payroll key's allowance. The index must include their blocks.
 [[nodiscard]] Outcome<void> finish_reverted(const PaymentServices& services,
                                             std::span<const CheckedPayment> payments);
 /// Signs payments again whose nonce another transaction has used, unless an earlier transaction has

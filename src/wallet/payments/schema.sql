@@ -11,7 +11,7 @@ CREATE TABLE IF NOT EXISTS marks(
     value TEXT NOT NULL
 );
 
--- Users, and the treasury account, whose ID is 'office'.
+-- Users, and the accounts of the treasury (ID 'office') and of the payroll key (ID 'payroll').
 CREATE TABLE IF NOT EXISTS people(
     id TEXT PRIMARY KEY,
     issuer TEXT NOT NULL,      -- The identity provider, or 'employees' for an imported user.

@@ -161,7 +161,8 @@ Outcome<void> lock_users(sql::Database& database) {
 Outcome<std::optional<User>> find_user(sql::Database& database, const std::string& id) {
     static const std::string QUERY = select_users("FROM people p WHERE p.id = $1");
     TRY(const auto rows, database.run(QUERY, {id}));
-    return rows.empty() ? std::nullopt : std::optional(user_from_row(rows[0]));
+    return rows.empty() || id == PAYROLL_KEY_ID ? std::nullopt
+                                                : std::optional(user_from_row(rows[0]));
 }
 
 Outcome<std::vector<User>> merged_accounts(sql::Database& database, const std::string& user_id) {

@@ -49,6 +49,8 @@ inline constexpr size_t USER_COLUMN_COUNT = 13;
 [[nodiscard]] std::string select_users(std::string_view rest);
 
 using custody::TREASURY_ID;
+/// The ID of the account that pays large payrolls (payroll_key.hpp). It is not a user.
+using custody::PAYROLL_KEY_ID;
 
 /// The stored issuer of users who were imported from CSV. Their subject is their email address.
 inline constexpr const char* IMPORT_ISSUER = "employees";

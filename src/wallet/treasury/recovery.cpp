@@ -77,6 +77,12 @@ std::optional<Period> period_in(BytesView data) {
     return Period{.first_day = day_in(label[1]), .renewal_day = day_in(label[2])};
 }
 
+bool sets_mint_allowance(BytesView data) {
+    const Bytes call = coin::set_mint_allowance({}, {});
+    return data.size() >= call.size() &&
+           std::ranges::equal(data.first(SELECTOR_BYTES), BytesView(call).first(SELECTOR_BYTES));
+}
+
 Outcome<void> recover_renewal(sql::Database& database, const LostTransaction& lost,
                               const Period& period, Schedule& schedule) {
     TRY(std::string id, payments::recover_treasury_payment(database, lost, payments::Kind::period));
@@ -130,6 +136,10 @@ Outcome<void> recover_allowances(const Services& services, Schedule& schedule) {
         } else if (const auto grants = grants_in(transaction.data); !grants.empty()) {
             TRY_VOID(recover_grants(database, lost, grants));
             recovered += grants.size();
+        } else if (sets_mint_allowance(transaction.data)) {
+            // After a ledger restore, the payroll lines that depend on it can then be repeated.
+            TRY_VOID(
+                payments::recover_treasury_payment(database, lost, payments::Kind::mint_allowance));
         } else {
             TRY_VOID(database.run(
                 "UPDATE lost_transactions SET examined = 1 WHERE ref = $1 AND sender = $2",

@@ -5,6 +5,7 @@
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/local_signer.hpp>
 #include <wallet/custody/master_key.hpp>
+#include <wallet/payments/payroll_key.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/worker.hpp>
 
@@ -64,12 +65,19 @@ class CoinDeployer {
         }
         coin.contract = receipt.contract;
         coin.first_block = receipt.block;
+        custody::LocalSigner signer(master_,
+                                    {.contract = coin.contract,
+                                     .chain_id = coin.chain_id,
+                                     .treasury_key = options_.treasury_key,
+                                     .decimals = coin.decimals},
+                                    clock_);
+        TRY_VOID(with_message(payments::create_payroll_account(database_, signer)));
         TRY_VOID(with_message(payments::write_coin(database_, coin)));
         environment_.print(fmt::format("deployed {} ({}): contract {}, chain ID {}, block {}",
                                        coin.name, coin.symbol, to_hex0x(coin.contract),
                                        coin.chain_id, coin.first_block));
         TRY(coin, with_message(payments::read_coin(database_)));
-        return options_.demo ? create_demo_users(coin) : Status{};
+        return options_.demo ? create_demo_users(signer, coin) : Status{};
     }
 
   private:
@@ -126,13 +134,7 @@ class CoinDeployer {
     }
 
     /// Creates the demo users, gives each 1000 coins and an allowance, and waits for the payments.
-    Status create_demo_users(const payments::Coin& coin) {
-        custody::LocalSigner signer(master_,
-                                    {.contract = coin.contract,
-                                     .chain_id = coin.chain_id,
-                                     .treasury_key = options_.treasury_key,
-                                     .decimals = coin.decimals},
-                                    clock_);
+    Status create_demo_users(custody::Signer& signer, const payments::Coin& coin) {
         std::vector<std::string> ids;
         payments::User admin;
         for (const auto& [name, role] : DEMO_USERS) {

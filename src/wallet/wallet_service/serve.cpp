@@ -136,6 +136,7 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .auditor_group = options.auditor_group,
                                  .provider = std::move(provider),
                                  .access = options.access,
+                                 .payroll_key_lines = options.payroll_key_lines,
                                  .notifier = notify::make_notifier(std::move(notifications))};
     raise_file_limit();  // Each open page holds a connection.
     api::install_features({social::feature(), treasury::feature(), shop::feature(),

@@ -28,6 +28,8 @@ struct ServeOptions {
     /// The daily limits on the amounts signed. They apply only if the wallet starts its own signer
     /// process.
     DailyLimits limits{};
+    /// The number of lines from which the payroll key pays a run. Zero means never.
+    uint32_t payroll_key_lines = 0;
     /// The OpenID Connect settings. An empty issuer disables that login, and an empty public URL
     /// defaults to http:// followed by `listen`.
     identity::ProviderOptions provider{};

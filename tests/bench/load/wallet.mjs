@@ -7,7 +7,7 @@
 //   --entries N    adds N entries to the history, and then times each page and kind of payment
 //   --all          sets those of the above that are not given
 // --settle makes --entries wait until the wallet has derived the posts of those entries.
-// --fileKeys keeps the treasury key in the database instead of in SoftHSM or an emulated KMS, which take most of a payroll's time.
+// --fileKeys keeps the treasury key in the database instead of in SoftHSM or an emulated KMS.
 // --blockTime sets the cluster's --raftblocktime, by default 5 as in `scripts/up --wallet`. At a steady rate,
 // a payment waits for half of it on average.
 import { readFileSync, readdirSync } from 'node:fs';

@@ -114,10 +114,12 @@ export class Wallet {
 
     /**
      * Starts a cluster and a wallet. With `postgres`, the wallet uses its own PostgreSQL server instead of a file. With
-     * `fileKeys`, it uses neither KMS nor a PKCS#11 token. `blockTime` is the cluster's --raftblocktime.
+     * `fileKeys`, it uses neither KMS nor a PKCS#11 token. `blockTime` is the cluster's --raftblocktime. `flags` are
+     * further flags of `otento-wallet serve`.
      */
-    static async start({ otento, postgres = false, fileKeys = false, blockTime = 0 }) {
+    static async start({ otento, postgres = false, fileKeys = false, blockTime = 0, flags = [] }) {
         const wallet = new Wallet();
+        wallet.flags = flags;
         const programs = dirname(otento);
         wallet.dir = mkdtempSync(join(tmpdir(), 'otento-wallet-'));
         wallet.program = join(programs, 'otento-wallet');
@@ -179,7 +181,7 @@ export class Wallet {
     async serve(logIn = ['--demo']) {
         const log = openSync(join(this.dir, 'wallet.log'), 'a');
         this.process = spawn(this.program, ['serve', ...logIn, '--chat-secret', join(this.dir, 'chat'),
-            '--listen', this.url.slice(7), ...this.args()], { stdio: ['ignore', log, log], env: this.env });
+            '--listen', this.url.slice(7), ...this.args(), ...this.flags ?? []], { stdio: ['ignore', log, log], env: this.env });
         await until('the wallet serves', async () => (await fetch(`${this.url}/api/start`)).ok);
     }
 

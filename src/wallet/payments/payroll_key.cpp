@@ -1,0 +1,129 @@
+#include <wallet/payments/payroll_key.hpp>
+
+#include <common/base/hex.hpp>
+#include <wallet/payments/admin_operations.hpp>
+#include <wallet/payments/approval_limit.hpp>
+
+#include <fmt/format.h>
+
+namespace otento::payments {
+namespace {
+
+/// The value of payroll_runs.allowance for a run that the treasury signs.
+constexpr const char* NO_ALLOWANCE = "none";
+constexpr uint64_t REVOCATION_RETRY_MS = 60'000;
+
+/// The account is disabled, so that no list or count of users includes it.
+constexpr std::string_view INSERT_PAYROLL_ACCOUNT = R"(
+    INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, nonce,
+                       created_ms)
+    VALUES ('payroll', 'office', 'payroll', 'Payroll key', '', 'user', 0, $1, $2, 0, $3)
+    ON CONFLICT DO NOTHING)";
+
+constexpr std::string_view SELECT_RUN_ALLOWANCE = R"(
+    SELECT r.allowance, p.state FROM payroll_runs r LEFT JOIN payments p ON p.id = r.allowance
+    WHERE r.event = $1)";
+
+constexpr std::string_view COUNT_LINES_FOR_PAYROLL_KEY = R"(
+    SELECT count(*) FROM admin_operations
+    WHERE state <> 'created' AND state = 'queued' AND event = $1
+      AND EXISTS (SELECT 1 FROM people WHERE id = 'payroll'))";
+
+// A new allowance replaces the current one, so it also covers what earlier runs have left to pay.
+constexpr std::string_view SELECT_UNPAID_AMOUNTS = R"(
+    SELECT o.amount, count(*) FROM admin_operations o JOIN payroll_runs r ON r.event = o.event
+    WHERE o.state <> 'created' AND o.state = 'queued'
+      AND (r.event = $1 OR r.allowance NOT IN ('', 'none'))
+    GROUP BY o.amount
+    UNION ALL
+    SELECT amount, count(*) FROM payments WHERE state = 'sending' AND signer = 'payroll'
+    GROUP BY amount)";
+
+constexpr std::string_view SELECT_IDLE_PAYROLL_KEY = R"(
+    SELECT address, nonce FROM people WHERE id = 'payroll'
+      AND NOT EXISTS (SELECT 1 FROM admin_operations WHERE state <> 'created' AND state = 'queued')
+      AND NOT EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND signer = 'payroll')
+      AND NOT EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND signer = 'office'
+                                               AND kind = 'mint_allowance'))";
+
+Outcome<Payment> set_mint_allowance(sql::Database& database, custody::Signer& signer,
+                                    const Coin& coin, const uint256& amount,
+                                    const std::string& id) {
+    return create_payment(database, signer, coin, {.id = TREASURY_ID, .role = Role::admin},
+                          {.kind = Kind::mint_allowance,
+                           .users = {PAYROLL_KEY_ID},
+                           .amount = amount,
+                           .idempotency_key = "mint allowance " + id},
+                          {});
+}
+
+/// Creates the allowance for a run if it should have one. Returns the payment's ID or NO_ALLOWANCE.
+Outcome<std::string> create_run_allowance(sql::Database& database, custody::Signer& signer,
+                                          const Coin& coin, const std::string& event_id,
+                                          uint32_t lines_min) {
+    TRY(const auto lines, database.run(COUNT_LINES_FOR_PAYROLL_KEY, {event_id}));
+    if (lines_min == 0 || lines[0].number(0) < lines_min) {
+        return std::string(NO_ALLOWANCE);
+    }
+    TRY(const auto amounts, database.run(SELECT_UNPAID_AMOUNTS, {event_id}));
+    uint256 total;
+    for (const sql::Row& row : amounts) {
+        total = total + stored_amount(row.text(0)) * uint256(static_cast<uint64_t>(row.number(1)));
+    }
+    const auto payment = set_mint_allowance(database, signer, coin, total, event_id);
+    if (!payment && payment.error().code != SIGNING_POLICY_VIOLATION) {
+        return Err(payment.error());
+    }
+    return payment ? payment->id : std::string(NO_ALLOWANCE);
+}
+
+}  // namespace
+
+Outcome<void> create_payroll_account(sql::Database& database, custody::Signer& signer) {
+    TRY(const AccountKey account, create_account_key(signer, PAYROLL_KEY_ID));
+    TRY_VOID(database.run(
+        INSERT_PAYROLL_ACCOUNT,
+        {to_hex0x(account.key.address), account.key.stored_key, static_cast<int64_t>(now_ms())}));
+    return {};
+}
+
+Outcome<LineSigner> choose_line_signer(sql::Database& database, custody::Signer& signer,
+                                       const Coin& coin, const std::string& event_id,
+                                       uint32_t lines_min) {
+    TRY(auto run, database.run(SELECT_RUN_ALLOWANCE, {event_id}));
+    if (run[0].text(0).empty()) {
+        TRY(const std::string allowance,
+            create_run_allowance(database, signer, coin, event_id, lines_min));
+        TRY_VOID(database.run("UPDATE payroll_runs SET allowance = $2 WHERE event = $1",
+                              {event_id, allowance}));
+        TRY(run, database.run(SELECT_RUN_ALLOWANCE, {event_id}));
+    }
+    const std::string state = run[0].text(1);
+    if (state == to_string(Payment::State::sending)) {
+        return LineSigner::undecided;
+    }
+    return state == to_string(Payment::State::done) ? LineSigner::payroll_key
+                                                    : LineSigner::treasury;
+}
+
+Outcome<std::optional<Address>> find_idle_payroll_key(sql::Database& database) {
+    TRY(const auto rows, database.run(SELECT_IDLE_PAYROLL_KEY));
+    return rows.empty() ? std::optional<Address>{}
+                        : fixed_from_hex<20>(rows[0].text(0)).value_or(Address{});
+}
+
+Outcome<void> revoke_mint_allowance(sql::Database& database, custody::Signer& signer,
+                                    const Coin& coin) {
+    return transact_as_admin(database, [&]() -> Outcome<void> {
+        TRY(const auto idle, database.run(SELECT_IDLE_PAYROLL_KEY));
+        if (!idle.empty()) {
+            // The key's nonce distinguishes the payrolls of one minute.
+            const std::string id =
+                fmt::format("revocation {} {}", now_ms() / REVOCATION_RETRY_MS, idle[0].number(1));
+            TRY_VOID(set_mint_allowance(database, signer, coin, {}, id));
+        }
+        return {};
+    });
+}
+
+}  // namespace otento::payments
