@@ -80,12 +80,12 @@ HandlerResult get_audit_events(Request& request) {
 std::vector<std::string> english_audit_row(const payments::AuditEvent& event, unsigned decimals) {
     const auto seconds = static_cast<std::time_t>(event.at_ms / 1'000);
     return {fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(seconds)),
-            event.admin_name,
+            money::text_cell(event.admin_name),
             event.admin_email,
             event.step,
             event.action.kind,
-            event.proposer_name,
-            event.user_name,
+            money::text_cell(event.proposer_name),
+            money::text_cell(event.user_name),
             event_amount(event, decimals),
             std::to_string(event.action.recipients),
             event.outcome,
@@ -103,11 +103,11 @@ std::vector<std::string> japanese_audit_row(const payments::AuditEvent& event, u
                                 : event.outcome.empty()     ? ""
                                                             : "処理中";
     return {cctz::format("%Y/%m/%d %H:%M:%S", time, zone),
-            event.admin_name,
+            money::text_cell(event.admin_name),
             event.admin_email,
             translation::to_japanese(event.description),
-            event.proposer_name,
-            event.user_name,
+            money::text_cell(event.proposer_name),
+            money::text_cell(event.user_name),
             event_amount(event, decimals),
             std::to_string(event.action.recipients),
             outcome,

@@ -215,11 +215,13 @@ money::Table english_history(const std::vector<payments::Entry>& entries, unsign
                       "type", "allowance_used", "id", "transaction", "from_address", "to_address"}};
     for (const payments::Entry& entry : entries) {
         const Movement movement = movement_of(entry);
-        out.push_back({utc_time_text(entry.at_ms / 1000), entry.kind, entry.sender, entry.receiver,
+        out.push_back({utc_time_text(entry.at_ms / 1000), entry.kind,
+                       money::text_cell(entry.sender), money::text_cell(entry.receiver),
                        history_cell(movement.received, decimals),
-                       history_cell(movement.sent, decimals), entry.category, entry.note,
-                       entry.type, history_cell(allowance_used_by(entry), decimals),
-                       entry.payment_id, entry.transaction, entry.from.address, entry.to.address});
+                       history_cell(movement.sent, decimals), money::text_cell(entry.category),
+                       money::text_cell(entry.note), entry.type,
+                       history_cell(allowance_used_by(entry), decimals), entry.payment_id,
+                       entry.transaction, entry.from.address, entry.to.address});
     }
     return out;
 }
@@ -240,11 +242,13 @@ money::Table japanese_history(const std::vector<payments::Entry>& entries, unsig
         out.push_back(
             {cctz::format("%Y/%m/%d %H:%M:%S", time, zone),
              std::string(is_reaction ? "リアクション" : find_entry_type(entry.type)->name.ja),
-             entry.type == "mint" ? treasury : entry.sender,
-             entry.type == "burn" ? treasury : entry.receiver,
+             entry.type == "mint" ? treasury : money::text_cell(entry.sender),
+             entry.type == "burn" ? treasury : money::text_cell(entry.receiver),
              history_cell(movement.received, decimals), history_cell(movement.sent, decimals),
-             is_reaction ? "" : company.value_name(entry.category, payments::Language::ja),
-             entry.note,
+             is_reaction
+                 ? ""
+                 : money::text_cell(company.value_name(entry.category, payments::Language::ja)),
+             money::text_cell(entry.note),
              entry.reversed ? "取り消し済み"
              : entry.hidden ? "非表示"
                             : "",

@@ -6,8 +6,19 @@ namespace otento::money {
 namespace {
 
 constexpr std::string_view UTF8_BOM = "\xef\xbb\xbf";
+/// Spreadsheets keep this many digits of a number.
+constexpr size_t EXACT_DIGITS_MAX = 15;
 
 }  // namespace
+
+std::string text_cell(std::string text) {
+    constexpr size_t NONE = std::string::npos;
+    const bool looks_numeric = text.find_first_of("0123456789") != NONE &&
+                               text.find_first_not_of("0123456789 +-/:.,%()$Ee") == NONE;
+    const bool is_kept = text.find_first_not_of("0123456789") == NONE &&
+                         text.size() <= EXACT_DIGITS_MAX && (text == "0" || !text.starts_with('0'));
+    return looks_numeric && !is_kept ? "'" + text : std::move(text);
+}
 
 std::string write_csv(const Table& table) {
     std::string out(UTF8_BOM);

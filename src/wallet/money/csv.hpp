@@ -9,6 +9,10 @@ namespace otento::money {
 /// The rows of a CSV file, each a list of cells.
 using Table = std::vector<std::vector<std::string>>;
 
+/// Returns a cell for text that a user wrote. Prefixes an apostrophe if a spreadsheet would change
+/// the text into another number, a date or a time, as it does with "007" and "1/2".
+[[nodiscard]] std::string text_cell(std::string text);
+
 /// Returns the table as CSV in UTF-8, with a byte order mark so that Excel detects the encoding.
 /// Prefixes an apostrophe to any cell that a spreadsheet would evaluate as a formula.
 [[nodiscard]] std::string write_csv(const Table& table);
