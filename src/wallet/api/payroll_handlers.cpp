@@ -8,6 +8,7 @@
 #include <wallet/payments/payroll.hpp>
 #include <wallet/payments/payroll_key.hpp>
 #include <wallet/payments/payroll_queue.hpp>
+#include <wallet/payments/user_emails.hpp>
 
 #include <algorithm>
 
@@ -35,7 +36,9 @@ constexpr std::string_view BATCH_RESPONSE =
     "latest upload (field 'upload'), the number of people and the total, what a confirmation would "
     "pay (fields 'duePeople' and 'due'), what the ledger has confirmed (fields 'paidPeople' and "
     "'paid'), and a page of lines. Each line has its state, problem or failure, and its change "
-    "since the previous upload. The field 'matching' counts the lines that the filter selects.";
+    "since the previous upload. The field 'matching' counts the lines that the filter selects. The "
+    "field 'duplicate' is true if the recipient has never logged in, and another account has their "
+    "address without verification.";
 
 /// Selects the lines of a response.
 struct LinePage {
@@ -43,10 +46,11 @@ struct LinePage {
     int64_t offset = 0;
     int64_t limit = LINES_PER_PAGE;
 
-    [[nodiscard]] bool selects(const PayrollResult& line) const {
+    [[nodiscard]] bool selects(const PayrollResult& line, bool has_duplicate) const {
         return filter.empty() || filter == to_string(line.state) ||
                (filter == "differences" && !line.change.empty()) ||
-               (filter == "conflicts" && line.conflicts());
+               (filter == "conflicts" && line.conflicts()) ||
+               (filter == "duplicates" && has_duplicate);
     }
 };
 
@@ -72,7 +76,7 @@ payments::Outcome<payments::User> recipient_of(sql::Database& database, const Pa
 }
 
 payments::Outcome<void> write_payroll_line(jsonrpc::Writer& out, const Request& request,
-                                           const PayrollResult& line) {
+                                           const PayrollResult& line, bool has_duplicate) {
     const unsigned decimals = request.context.coin.decimals;
     TRY(const payments::User user, recipient_of(request.database, line));
     out.begin_object();
@@ -87,6 +91,7 @@ payments::Outcome<void> write_payroll_line(jsonrpc::Writer& out, const Request& 
     out.key("failure").string(line.failure);
     out.key("paid").string(money::format_amount(line.paid, decimals));
     out.key("conflict").boolean(line.conflicts());
+    out.key("duplicate").boolean(has_duplicate);
     out.key("change").string(line.change);
     out.key("previous").string(line.previous ? money::format_amount(*line.previous, decimals) : "");
     out.key("transaction").string(line.transaction);
@@ -113,18 +118,23 @@ HandlerResult batch_response(Request& request, PayrollBatch batch, const LinePag
     out.key("failed").number(totals.failed);
     out.key("conflicts").number(totals.conflicts);
     out.key("differences").number(totals.differences);
+    TRY(const auto unreachable, payments::find_unreachable_imports(request.database));
     out.key("lines").begin_array();
     int64_t matching = 0;
+    uint64_t duplicates = 0;
     for (const PayrollResult& line : results) {
-        if (!page.selects(line)) {
+        const bool has_duplicate = unreachable.contains(line.user_id);
+        duplicates += has_duplicate ? 1 : 0;
+        if (!page.selects(line, has_duplicate)) {
             continue;
         }
         if (matching >= page.offset && matching < page.offset + page.limit) {
-            TRY_VOID(write_payroll_line(out, request, line));
+            TRY_VOID(write_payroll_line(out, request, line, has_duplicate));
         }
         ++matching;
     }
     out.end_array().key("matching").number(static_cast<uint64_t>(matching));
+    out.key("duplicates").number(duplicates);
     return json(out.end_object().take());
 }
 
@@ -148,13 +158,13 @@ HandlerResult get_payroll_batches(Request& request) {
 
 HandlerResult get_payroll_batch(Request& request) {
     constexpr std::string_view FILTERS[] = {
-        "",     "invalid", "skipped", "ready",       "sending",
-        "done", "failed",  "removed", "differences", "conflicts"};
+        "",       "invalid", "skipped",     "ready",     "sending",   "done",
+        "failed", "removed", "differences", "conflicts", "duplicates"};
     LinePage page{.filter = request.value("filter")};
     if (std::ranges::count(FILTERS, page.filter) == 0) {
         return Err(payments::Error(
             payments::INVALID_REQUEST,
-            "the filter must be the state of a line, 'differences' or 'conflicts'"));
+            "the filter must be the state of a line, 'differences', 'conflicts' or 'duplicates'"));
     }
     TRY(page.offset, read_count_field(request, "offset", 0, PAYROLL_OFFSET_MAX));
     TRY(page.limit, read_count_field(request, "limit", LINES_PER_PAGE, LINES_PER_PAGE_MAX));
@@ -182,8 +192,9 @@ HandlerResult get_payroll_csv(Request& request) {
         const payments::Wording state{to_string(line.state),
                                       JAPANESE_LINE_STATES[static_cast<size_t>(line.state)]};
         rows.push_back(
-            {line.line == 0 ? "" : std::to_string(line.line), user.name, user.email,
-             money::format_amount(line.amount, decimals), std::string(state.in(language)),
+            {line.line == 0 ? "" : std::to_string(line.line), money::text_cell(user.name),
+             money::text_cell(user.email), money::format_amount(line.amount, decimals),
+             std::string(state.in(language)),
              money::format_amount(line.state == PayrollResult::State::done ? line.paid : uint256{},
                                   decimals),
              request.translate(line.problem + line.failure), line.transaction});
@@ -276,8 +287,9 @@ void add_payroll_report_routes(std::vector<Route>& out) {
          .fields = {BATCH_NAME_FIELD,
                     {"filter",
                      "Selects lines by state (invalid, skipped, ready, sending, done, failed or "
-                     "removed), the changes since the previous upload (differences), or the people "
-                     "who were paid another amount than the file states (conflicts)",
+                     "removed), the changes since the previous upload (differences), the people "
+                     "who were paid another amount than the file states (conflicts), or those who "
+                     "may have a second account (duplicates)",
                      false},
                     {"offset", "The number of lines to skip", false},
                     {"limit", "The number of lines (default 100, at most 1,000)", false}},

@@ -4,6 +4,8 @@
 
 #include <wallet/payments/users.hpp>
 
+#include <set>
+
 namespace otento::payments {
 
 /// The relation between a user and an email address, from the strongest to the weakest.
@@ -43,6 +45,10 @@ struct DuplicateGroup {
 [[nodiscard]] Outcome<std::vector<DuplicateGroup>> list_duplicates(sql::Database& database,
                                                                    const std::string& after,
                                                                    int64_t limit);
+
+/// Returns the IDs of the imported accounts that no login has claimed, and whose address an enabled
+/// user has without verification. That user may be the owner, who cannot reach the account's coins.
+[[nodiscard]] Outcome<std::set<std::string>> find_unreachable_imports(sql::Database& database);
 
 /// Records each user's `email` as their address. Skips those that are not valid addresses.
 [[nodiscard]] Outcome<void> add_current_emails(sql::Database& database,

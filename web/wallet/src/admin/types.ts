@@ -121,6 +121,7 @@ export interface Line {
     failure: string;
     paid: string;
     conflict: boolean;
+    duplicate: boolean;
     change: '' | 'added' | 'changed' | 'removed';
     previous: string;
 }
@@ -133,6 +134,7 @@ export interface BatchDetails extends Batch {
     paid: string;
     failed: number;
     conflicts: number;
+    duplicates: number;
     differences: number;
     lines: Line[];
     matching: number;

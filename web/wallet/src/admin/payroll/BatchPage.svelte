@@ -27,7 +27,17 @@
 
     const PAGE_SIZE = 100;
     const POLL_MS = 1000;
-    const FILTERS = ['', 'invalid', 'ready', 'sending', 'done', 'failed', 'differences', 'conflicts'] as const;
+    const FILTERS = [
+        '',
+        'invalid',
+        'ready',
+        'sending',
+        'done',
+        'failed',
+        'differences',
+        'conflicts',
+        'duplicates',
+    ] as const;
     let batch = $state.raw<BatchDetails>();
     let isUploading = $state(false);
     let latestRequest = 0;
@@ -101,6 +111,7 @@
     </div>
     {#if batch.problems > 0}<Notice tone="bad">{t('payroll.problems', { count: batch.problems })}</Notice>{/if}
     {#if batch.conflicts > 0}<Notice tone="warn">{t('payroll.conflicts', { count: batch.conflicts })}</Notice>{/if}
+    {#if batch.duplicates > 0}<Notice tone="warn">{t('payroll.duplicates', { count: batch.duplicates })}</Notice>{/if}
     {#if batch.differences > 0}<Notice>{t('payroll.differences', { count: batch.differences })}</Notice>{/if}
     {#if batch.state === 'sending'}
         {const pending = $derived(progress.value?.pending ?? batch.pending)}

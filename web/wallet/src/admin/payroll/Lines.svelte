@@ -30,6 +30,7 @@
         <td class={{ wide: line.problem || line.failure }}>
             <Badge tone={toneOf(line.state)}>{t(`line.${line.state}`)}</Badge>
             {#if line.conflict}<small class="problem">{t('line.alreadyPaid', { amount: coins(line.paid) })}</small>{/if}
+            {#if line.duplicate}<small class="problem">{t('line.duplicates')}</small>{/if}
             {#if line.problem || line.failure}<small>{sentence(line.problem || line.failure)}</small>{/if}
         </td>
     {/snippet}

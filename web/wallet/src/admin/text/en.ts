@@ -286,6 +286,10 @@ export const en = {
         '{{count, number}} person was already paid another amount. This batch does not pay them again; mint or burn the difference.',
     'payroll.conflicts_other':
         '{{count, number}} people were already paid another amount. This batch does not pay them again; mint or burn the difference.',
+    'payroll.duplicates_one':
+        '{{count, number}} person may have logged in with a second account. The coins go to the imported account; merge the two on the Users page.',
+    'payroll.duplicates_other':
+        '{{count, number}} people may have logged in with a second account. The coins go to the imported accounts; merge them on the Users page.',
     'payroll.differences_one': '{{count, number}} line has changed since the previous upload.',
     'payroll.differences_other': '{{count, number}} lines have changed since the previous upload.',
     'payroll.progress_one':
@@ -318,6 +322,7 @@ export const en = {
     'line.removed': 'Not in this file',
     'line.differences': 'Changed lines',
     'line.conflicts': 'Paid another amount',
+    'line.duplicates': 'May have a second account',
     'line.alreadyPaid': 'Already paid {{amount}}',
     'line.summed_one': '{{count, number}} line',
     'line.summed_other': 'Sum of {{count, number}} lines',

@@ -272,6 +272,8 @@ export const ja: Japanese<typeof en> = {
     'payroll.problems_other': '{{count, number}}行にエラーがあります。修正して、もう一度アップロードしてください。',
     'payroll.conflicts_other':
         '{{count, number}}人は別の金額で支給済みのため、再支給されません。差額は発行または回収で調整してください。',
+    'payroll.duplicates_other':
+        '{{count, number}}人は別のアカウントでログインしている可能性があります。コインはインポートされたアカウントに支給されます。「ユーザー」ページで統合してください。',
     'payroll.differences_other': '前回のアップロードから{{count, number}}行が変更されています。',
     'payroll.progress_other':
         '{{people}}に合計 {{amount}} を支給しています（残り{{count, number}}件）。このページを閉じても処理は続きます。',
@@ -301,6 +303,7 @@ export const ja: Japanese<typeof en> = {
     'line.removed': 'ファイルにありません',
     'line.differences': '変更された行',
     'line.conflicts': '別の金額で支給済み',
+    'line.duplicates': 'アカウントが重複している可能性',
     'line.alreadyPaid': '{{amount}} を支給済み',
     'line.summed_other': '{{count, number}}行の合計',
     'change.added': '今回追加',
