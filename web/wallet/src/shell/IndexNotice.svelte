@@ -15,11 +15,18 @@
         }
         behind = status.behind;
     }
-    void check();
+    // Open pages do not poll, because thousands of them would load the nodes.
+    $effect(() => {
+        if (!wallet.offline) {
+            void check();
+        }
+    });
     $effect(() => {
         const timer = behind ? setInterval(() => void check(), POLL_MS) : undefined;
         return () => clearInterval(timer);
     });
 </script>
+
+<svelte:document onvisibilitychange={() => document.hidden || check()} />
 
 {#if behind}<Notice tone="warn">{t('state.behind')}</Notice>{/if}
