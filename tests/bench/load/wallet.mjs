@@ -91,8 +91,8 @@ async function timed(what, admin, path, body) {
     const { status, text } = await send(admin, path, body);
     if (status >= 300 || JSON.parse(text).state === 'failed') throw new Error(`${what}: ${text}`);
     while (status === 202 && (await admin.get('/api/status')).waiting > 1000) await sleep(500);
-    // Other payments may be pending at any time, so only the treasury's and the unsigned lines of a payroll are counted.
-    const pending = `SELECT 1 FROM payments WHERE state = 'sending' AND signer = 'office'
+    // Other payments may be pending at any time, so only the treasury's, the payroll key's and unsigned lines are counted.
+    const pending = `SELECT 1 FROM payments WHERE state = 'sending' AND signer IN ('office', 'payroll')
         UNION ALL SELECT 1 FROM admin_operations WHERE state <> 'created' AND state = 'queued' LIMIT 1`;
     while (status === 202 && (await wallet.sql(pending)).length > 0) await sleep(100);
     tell(what, `${((performance.now() - began) / 1000).toFixed(2)} s`);
