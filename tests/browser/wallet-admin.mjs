@@ -297,6 +297,12 @@ function reviewSteps() {
         await page.getByRole('link', { name: 'Balances' }).click();
         await page.getByText('do not match the ledger').waitFor();
         for (const name of [/Mallory 0x01 1\sSUN 2\sSUN/, /0x02/]) await row(name).waitFor();
+        await page.getByRole('link', { name: 'Events' }).click();
+        await page.getByLabel('Search the audit log').waitFor();
+        await page.route(/\/api\/audit\?/, (route) => route.fulfill({ json: { ...report, agrees: false, behind: true } }));
+        await page.getByRole('link', { name: 'Balances' }).click();
+        await page.getByText('The wallet is catching up').waitFor();
+        await page.unroute(/\/api\/audit\?/);
     });
 
     step('an auditor sees only the audit log', async () => {

@@ -187,7 +187,15 @@ await suite("the wallet's pages in a browser", async () => {
         assert.deepEqual((await emi.get('/api/users?find=ちどり')).map(({ department }) => department), ['Design']);
 
         await desk.find('tab', 'profile.connections').click();
-        await desk.see(/^\/sun link \S+$/);
+        const code = (await page.getByText(/^\/sun link \S+$/).innerText()).split(' ').at(-1);
+        await wallet.chat({ user_id: 'UCHIDORI', user_name: 'chido', command: '/sun', text: `link ${code}`, trigger_id: 'link' }, 'chat secret');
+        await until('the chat account is linked', async () => (await chidori.get('/api/chat/links')).length === 1);
+        await page.reload();
+        await desk.find('tab', 'profile.connections').click();
+        await desk.see('UCHIDORI');
+        await desk.find('button', 'chat.unlink').click();
+        await page.getByText('UCHIDORI').waitFor({ state: 'detached' });
+        assert.deepEqual(await chidori.get('/api/chat/links'), []);
         await desk.find('textbox', 'tokens.name').fill('payday');
         await desk.find('button', 'tokens.create').click();
         const program = chidori.program(await page.getByText(/^otento_/).innerText());
@@ -277,9 +285,10 @@ await suite("the wallet's pages in a browser", async () => {
         await aoi.post('/api/admin/pause', {}, 'pause');
         await desk.see('Payments are paused');
         const status = { ...await aoi.get('/api/status'), behind: true, waitingReason: 'no node responds' };
-        await desk.page.route('**/api/status', (route) => route.fulfill({ json: status }));
         await desk.go('history');
         await desk.find('heading', 'nav.history').waitFor();
+        await desk.page.route('**/api/status', (route) => route.fulfill({ json: status }));
+        await desk.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
         await desk.see('Recent entries may be missing');
         await desk.page.route('**/api/me', (route) => route.fulfill({ status: 503, json: { error: 'down', code: 'CHAIN_UNAVAILABLE' } }));
         await desk.page.reload();

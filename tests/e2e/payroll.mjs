@@ -60,6 +60,18 @@ await suite('payroll batches', async () => {
         assert.match(await aoi.get('/api/admin/payrolls/batch.csv?name=May'), /\n4,Jo Côté,jo@example.com,1234.56,done,1234.56,,0x/);
     });
 
+    step('the one-step route reports a payroll that fails during a pause, and pays it when it is repeated', async () => {
+        const run = () => until('the payroll finishes', async () => {
+            const result = await aoi.post('/api/admin/payroll', { table: wages(['jo@example.com,3']) }, 'overtime');
+            return result.state !== 'sending' && result;
+        });
+        await until('the coin is paused', async () => (await aoi.post('/api/admin/pause', {}, 'pause again')).state === 'done');
+        assert.equal((await run()).state, 'failed');
+        await until('the coin is resumed', async () => (await aoi.post('/api/admin/resume', {}, 'resume again')).state === 'done');
+        assert.equal((await run()).state, 'done');
+        await supplyIs(expected += 3);
+    });
+
     step('a large batch is paid once although the wallet is killed, while other payments continue', async () => {
         for (let i = 0; i < emails.length; i += 5000) {
             await aoi.post('/api/admin/import', { table: ['name,email', ...emails.slice(i, i + 5000).map((one) => `${one},${one}`)].join('\n') });

@@ -39,7 +39,7 @@ async function deploy(stack = 'coin', parameters = {}) {
         { Vpc: Vpc.VpcId, Subnets: Subnet.SubnetId, BalancerSubnets: Subnet.SubnetId, Image: 'otento-wallet',
         Ledger: 'http://ledger.example:8545', Domain: 'coin.example',
             Certificate: 'arn:aws:acm:us-east-1:1:certificate/x', LogInPrefix: `company-${stack}`,
-            ProtectDatabase: 'false', ...parameters });
+            IgnoreEmailCase: 'true', ProtectDatabase: 'false', ...parameters });
 }
 
 await suite("the wallet's AWS deployment on an emulator", async () => {
@@ -70,6 +70,9 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
     step("the manual's parameters require MFA, protect email addresses and verify the database", async () => {
         const { UserPool } = await cognito('DescribeUserPool', { UserPoolId: names.People });
         check(UserPool.MfaConfiguration === 'ON', `MFA is ${UserPool.MfaConfiguration}`);
+        check(UserPool.UsernameConfiguration?.CaseSensitive === false, 'logins ignore the case of an address');
+        check(String(UserPool.UserAttributeUpdateSettings?.AttributesRequireVerificationBeforeUpdate) === 'email',
+            'a new address applies only after it is verified');
         const { UserPoolClient } = await cognito('DescribeUserPoolClient', { UserPoolId: names.People, ClientId: names.Client });
         check(`${UserPoolClient.ExplicitAuthFlows} ${UserPoolClient.WriteAttributes}` === 'ALLOW_REFRESH_TOKEN_AUTH locale',
             JSON.stringify(UserPoolClient));

@@ -1,12 +1,19 @@
 // Tests that the wallet recovers by itself from a restored database, a restored ledger, a node with tight limits, a
 // stuck account and an outage. Nothing may be paid twice, and nothing may stay pending.
-import { createServer } from 'node:http';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer, get } from 'node:http';
 import { createServer as createTcpServer } from 'node:net';
+import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { Transaction, Wallet as Outsider } from 'ethers';
+import { id as hashOf, Transaction, Wallet as Outsider } from 'ethers';
 import { call, check, freePorts, parseOptions, run, until } from './lib.mjs';
 import { step, suite, teardown } from './suite.mjs';
 import { Wallet } from './wallet/wallet.mjs';
+
+const MINT_SELECTOR = hashOf('mint(address,uint256,bytes32)').slice(2, 10);
+const TRANSFER_SELECTOR = hashOf('transferWithRef(address,uint256,bytes32)').slice(2, 10);
+const ALLOWANCE_TOPIC = hashOf('AllowanceGranted(uint64,address,uint256)');
 
 const options = parseOptions({ postgres: false, fileKeys: false });
 const wallet = await Wallet.start({ ...options, blockTime: 1 });
@@ -173,6 +180,38 @@ await suite("the wallet's recovery", async () => {
         await expectBalances([emi, 1006], [fuyu, 997]);
     });
 
+    step("a stuck payroll that is larger than the sender's window delays no user's payment", async () => {
+        const emails = Array.from({ length: 1100 }, (_, i) => `w${i}@example.com`);
+        await admin.post('/api/admin/import', { table: ['name,email', ...emails.map((one) => `${one},${one}`)].join('\n') });
+        let rejectsUser = true;
+        const intercept = ({ method, params }) => (method.startsWith('eth_sendRaw')
+            && (params[0].includes(MINT_SELECTOR) || (rejectsUser && params[0].includes(TRANSFER_SELECTOR))) ? 'not now' : '');
+        await throughProxy(intercept, restart, async () => {
+            const table = ['email,amount', ...emails.map((email) => `${email},1`)].join('\n');
+            const { upload } = await admin.post('/api/admin/payrolls/upload', { name: 'stuck', table });
+            await admin.post('/api/admin/payrolls/confirm', { name: 'stuck', upload });
+            await until('all lines are signed', async () =>
+                (await wallet.sql("SELECT 1 FROM payments WHERE state = 'sending' AND kind = 'mint'")).length === emails.length);
+            // A payment that the node has rejected once is sent again only if the sender finds it in the database.
+            const payments = [pay(fuyu, emi, '1', 'behind the payroll'), pay(emi, fuyu, '1', 'also behind the payroll')];
+            await until('both payments are rejected', async () =>
+                (await wallet.sql("SELECT 1 FROM payments WHERE state = 'sending' AND kind = 'transfer' AND failure <> ''")).length === 2);
+            rejectsUser = false;
+            await Promise.all(payments);
+        });
+        await quiet(admin);
+    });
+
+    step('a block with more allowance events than the node returns does not stop the index', async () => {
+        const intercept = ({ method, params }) =>
+            (method === 'eth_getLogs' && JSON.stringify(params).includes(ALLOWANCE_TOPIC) ? 'query returns too many logs' : '');
+        await throughProxy(intercept, restart, async () => {
+            await done(admin, '/api/admin/allowances', { people: [fuyu.id], amount: '1000' }, 'many events');
+            const { transaction } = await thank(fuyu, emi, '1', 'after the allowance');
+            await until('the history has the bonus', async () => (await fuyu.get('/api/history'))[0].transaction === transaction);
+        });
+    });
+
     if (options.postgres) {
         step('the first request after a restart of PostgreSQL succeeds', async () => {
             await wallet.database.restart();
@@ -201,6 +240,24 @@ await suite("the wallet's recovery", async () => {
             check(/cannot connect to PostgreSQL.*timeout expired/.test(stderr), stderr);
         });
     }
+
+    step('1,100 open pages lock no user out, even with the usual limit of 1,024 open files', async () => {
+        const { program } = wallet;
+        wallet.program = join(wallet.dir, 'limited');
+        writeFileSync(wallet.program, `#!/bin/sh\nulimit -S -n 1024\nexec "${program}" "$@"\n`, { mode: 0o755 });
+        await restart();
+        wallet.program = program;
+        const people = [chidori, daichi, emi, fuyu, genki];
+        const streams = [];
+        for (let i = 0; i < 1100; i++) {
+            const request = get(`${wallet.url}/api/live`, { agent: false, headers: { cookie: people[i % people.length].cookie } });
+            streams.push(request.on('error', () => {}));
+            const [socket] = await once(request, 'socket');
+            if (socket.connecting) await once(socket, 'connect');
+        }
+        await Promise.all([pay(emi, fuyu, '1', 'among open pages'), hikari.get('/api/me')]);
+        for (const stream of streams) stream.destroy();
+    });
 
     let ledger;
     step('after a ledger restore, successful payments are repeated in order and failed ones are not', async () => {

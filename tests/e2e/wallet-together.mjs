@@ -129,11 +129,28 @@ async function largeBatch({ aoi }) {
 
 async function statementTimeout() {
     // A column's default shows a setting of the session that inserts the row.
-    await wallet.sql("ALTER TABLE sessions ADD COLUMN timeout TEXT DEFAULT current_setting('statement_timeout')");
+    await wallet.sql(`ALTER TABLE sessions ADD COLUMN timeouts TEXT
+        DEFAULT current_setting('statement_timeout') || ' ' || current_setting('idle_in_transaction_session_timeout')`);
     await wallet.person('Emi');
-    const [[timeout]] = await wallet.sql('SELECT timeout FROM sessions ORDER BY expires_ms DESC LIMIT 1');
-    await wallet.sql('ALTER TABLE sessions DROP COLUMN timeout');
-    check(timeout === '2min', `the wallet's statements time out after ${timeout}`);
+    const [[timeouts]] = await wallet.sql('SELECT timeouts FROM sessions ORDER BY expires_ms DESC LIMIT 1');
+    await wallet.sql('ALTER TABLE sessions DROP COLUMN timeouts');
+    check(timeouts === '2min 2min', `the wallet's statements and idle transactions time out after ${timeouts}`);
+}
+
+async function auditLog() {
+    for (const statement of ["UPDATE deeds SET deed = ''", 'DELETE FROM deeds', 'TRUNCATE deeds']) {
+        const { stderr } = await run('psql', ['-XAtc', statement, wallet.database.url]);
+        check(/append-only/.test(stderr), `${statement} is rejected: ${stderr}`);
+    }
+}
+
+async function dailyLimit({ hikari, emi }) {
+    wallet.flags = ['--user-daily-limit', '500'];
+    const limited = [await wallet.second(), await wallet.second()];
+    const day = new Date().getUTCDate();
+    const results = await Promise.allSettled(limited.map(({ url }) => hikari.at(url).settle(emi, '300', url)));
+    const rejected = results.filter(({ reason }) => /daily limit/.test(reason?.message));
+    check(rejected.length === 1 || day !== new Date().getUTCDate(), `one payment exceeds the limit: ${JSON.stringify(results)}`);
 }
 
 /** The behaviour that each case checks, by the function name that --only takes. */
@@ -143,6 +160,8 @@ const BEHAVIOURS = {
     largeBatch: 'a large payroll keeps the values of each line apart',
     proposal: 'a proposal that two administrators approve is executed once',
     statementTimeout: 'a statement cannot wait without a limit',
+    auditLog: 'the audit log cannot be changed',
+    dailyLimit: "the wallets share the signer's daily limit",
     person: 'concurrent changes to one user are both kept',
     lastAdministrator: 'two administrators cannot both demote each other',
 };
@@ -156,8 +175,8 @@ await suite('two wallets on one PostgreSQL database', async () => {
     const [aoi, genki, hikari, emi] =
         await Promise.all(['Aoi', 'Genki', 'Hikari', 'Emi'].map((name) => wallet.person(name)));
     for (const { id } of [genki, hikari]) await aoi.post('/api/admin/person', { person: id, role: 'admin' });
-    const cases = [firstStart, payroll, largeBatch, proposal, statementTimeout, person, lastAdministrator].filter(({ name }) => !options.only
-        || name === options.only);
+    const cases = [firstStart, payroll, largeBatch, proposal, statementTimeout, auditLog, dailyLimit, person, lastAdministrator]
+        .filter(({ name }) => !options.only || name === options.only);
     check(cases.length > 0, `there is a case ${options.only}`);
     for (const one of cases) {
         step(BEHAVIOURS[one.name], () => one({ aoi, genki: genki.at(second.url), hikari, emi }));

@@ -113,6 +113,12 @@ await suite("the wallet's users", async () => {
         await cat.has('500.00');
         await impostor.has('0.00');
         assert.deepEqual((await ben.get('/api/users?find=cat@')).map(({ id }) => id), [cat.id]);
+        const preview = await gina.post('/api/admin/payrolls/upload',
+            { name: 'May', table: 'email,amount\nann@example.com,1\nben@example.com,1\ncat@example.com,1' });
+        assert.deepEqual([preview.duplicates, preview.lines.map(({ duplicate }) => duplicate)], [1, [false, true, false]],
+            'the preview warns that Ben cannot reach the imported account');
+        const { lines } = await gina.get('/api/admin/payrolls/batch?name=May&filter=duplicates');
+        assert.deepEqual(lines.map(({ email }) => email), ['ben@example.com']);
         const refused = await provider.logIn(wallet.url, ANN);
         assert.equal(refused.status, 403);
         assert.match(await refused.text(), /--trust-provider-emails/);
@@ -154,6 +160,22 @@ await suite("the wallet's users", async () => {
         assert.equal((await other.get('/api/me')).status, 403);
         assert.equal((await logIn(claims)).id, ben.id);
         ben = await logIn(BEN);
+    });
+
+    step('users who joined after the last backup reach their coins, whichever way they return', async () => {
+        const backup = await wallet.backUpDatabase();
+        const claimsOf = (name) => CLAIMS.google(name, `${name}@example.com`);
+        const importUser = (name) => gina.post('/api/admin/import', { table: `name,email\n${name},${name}@example.com` });
+        await logIn(claimsOf('uma'));
+        await logIn(claimsOf('vic'));
+        await importUser('wes');
+        await gina.settle('/api/admin/payroll', { table: 'email,amount\numa@example.com,1\nvic@example.com,2\nwes@example.com,3' });
+        await wallet.restoreDatabase(backup);
+        await restart('--trust-provider-emails');
+        await (await logIn(claimsOf('uma'))).has('1.00');
+        await importUser('vic');
+        await (await logIn(claimsOf('vic'))).has('2.00');
+        await (await logIn(claimsOf('wes'))).has('3.00');
     });
 
     step('logins that wait for the provider hold up no other request', async () => {
@@ -208,7 +230,7 @@ await suite("the wallet's users", async () => {
         const status = async (person, headers) => (await fetch(`${wallet.url}/api/login`, { method: 'POST',
             body: JSON.stringify({ person }), headers: { 'content-type': 'application/json', ...headers } })).status;
         const [{ id }] = wallet.start.people;
-        assert.deepEqual([await status(id), await status(gina.id), await status(id, { 'x-forwarded-for': '192.0.2.7' })],
-            [200, 403, 403]);
+        assert.deepEqual([await status(id), await status(gina.id), await status(id, { 'x-forwarded-for': '192.0.2.7' }),
+            await status(id, { origin: 'https://coin.example' })], [200, 403, 403, 403]);
     });
 });

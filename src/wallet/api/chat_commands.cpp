@@ -27,6 +27,7 @@ using payments::User;
 
 /// The time after which a command gets a provisional response. Slack gives up after three seconds.
 constexpr uint64_t CHAT_RESPONSE_NS = 2 * NS_PER_SECOND;
+static_assert(CHAT_RESPONSE_NS < 3 * NS_PER_SECOND);
 /// The time before that response in which a pending bonus is recorded for a later reply.
 constexpr uint64_t CHAT_STORE_NS = NS_PER_SECOND / 5;
 constexpr std::chrono::milliseconds CHAT_POLL_PAUSE{10};

@@ -73,6 +73,18 @@ TEST_F(PayrollTest, pays_a_person_once_however_the_file_or_name_is_changed) {
     EXPECT_EQ(minted(jo), 600);
 }
 
+TEST_F(PayrollTest, logs_a_repeated_payroll_once) {
+    for (const User& admin : {aoi, aoi, genki}) {
+        ASSERT_TRUE(run_payroll(as(admin, "May"), {"email,amount\njo@x,300"}, ""));
+        run_queue();
+        settle();
+    }
+    const auto events = *list_audit_events(*database, 10, {});
+    EXPECT_EQ(std::ranges::count_if(
+                  events, [](const AuditEvent& one) { return one.action.kind == PAYROLL_ACTION; }),
+              1);
+}
+
 TEST_F(PayrollTest, counts_a_payment_to_an_account_that_was_merged_since) {
     confirm(aoi, upload("jo@x,300"));
     ASSERT_TRUE(database->run("UPDATE people SET active = 0, merged_into = $2 WHERE id = $1",
