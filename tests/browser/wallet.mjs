@@ -288,7 +288,7 @@ await suite("the wallet's pages in a browser", async () => {
         await desk.go('history');
         await desk.find('heading', 'nav.history').waitFor();
         await desk.page.route('**/api/status', (route) => route.fulfill({ json: status }));
-        await desk.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+        await desk.page.dispatchEvent('body', 'visibilitychange');
         await desk.see('Recent entries may be missing');
         await desk.page.route('**/api/me', (route) => route.fulfill({ status: 503, json: { error: 'down', code: 'CHAIN_UNAVAILABLE' } }));
         await desk.page.reload();

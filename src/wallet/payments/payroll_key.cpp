@@ -41,7 +41,9 @@ constexpr std::string_view SELECT_UNPAID_AMOUNTS = R"(
 
 constexpr std::string_view SELECT_IDLE_PAYROLL_KEY = R"(
     SELECT address, nonce FROM people WHERE id = 'payroll'
-      AND NOT EXISTS (SELECT 1 FROM admin_operations WHERE state <> 'created' AND state = 'queued')
+      AND NOT EXISTS (SELECT 1 FROM payroll_runs r WHERE r.allowance NOT IN ('', 'none') AND 1 = (
+          SELECT 1 FROM admin_operations
+          WHERE state <> 'created' AND state = 'queued' AND event = r.event LIMIT 1))
       AND NOT EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND signer = 'payroll')
       AND NOT EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND signer = 'office'
                                                AND kind = 'mint_allowance'))";
@@ -91,7 +93,8 @@ Outcome<LineSigner> choose_line_signer(sql::Database& database, custody::Signer&
                                        const Coin& coin, const std::string& event_id,
                                        uint32_t lines_min) {
     TRY(auto run, database.run(SELECT_RUN_ALLOWANCE, {event_id}));
-    if (run[0].text(0).empty()) {
+    // Switching the payroll key off also affects a run that has begun.
+    if (run[0].text(0).empty() || (lines_min == 0 && run[0].text(0) != NO_ALLOWANCE)) {
         TRY(const std::string allowance,
             create_run_allowance(database, signer, coin, event_id, lines_min));
         TRY_VOID(database.run("UPDATE payroll_runs SET allowance = $2 WHERE event = $1",

@@ -24,7 +24,8 @@ enum class LineSigner { treasury, payroll_key, undecided };
                                                      const std::string& event_id,
                                                      uint32_t lines_min);
 
-/// Returns the address of the payroll key if it exists and no payroll or allowance is in progress.
+/// Returns the address of the payroll key if it exists, no line needs it and no allowance is
+/// pending.
 [[nodiscard]] Outcome<std::optional<Address>> find_idle_payroll_key(sql::Database& database);
 /// Creates a payment that sets the mint allowance to zero, unless the payroll key is in use.
 /// After a payroll, it creates at most one such payment per minute.

@@ -62,6 +62,17 @@ TEST_F(PayrollKeyTest, can_be_switched_off) {
     EXPECT_EQ(run_queue(0), BY_TREASURY);
 }
 
+TEST_F(PayrollKeyTest, can_be_switched_off_during_a_run) {
+    confirm("May");
+    run_queue();
+    settle();
+    const std::string event = database->run("SELECT event FROM payroll_runs")->front().text(0);
+    EXPECT_FALSE(*find_idle_payroll_key(*database));
+    EXPECT_EQ(*choose_line_signer(*database, signer, coin, event, 0), LineSigner::treasury);
+    ASSERT_TRUE(revoke_mint_allowance(*database, signer, coin));
+    EXPECT_EQ(run_queue(0), "office mint_allowance 0|" + std::string(BY_TREASURY));
+}
+
 TEST_F(PayrollKeyTest, is_not_used_with_the_contract_of_an_earlier_release) {
     ASSERT_TRUE(database->run("DELETE FROM people WHERE id = 'payroll'"));
     confirm("May");
