@@ -39,10 +39,11 @@ const send = (person, path, body, key = `request ${keys++}`) => new Promise((don
     }).on('error', fail).end(body && JSON.stringify(body));
 });
 
-/** Returns the processor time in milliseconds of the wallet, the cluster, PostgreSQL and this program. */
+/** Returns the processor time in milliseconds of the wallet, the cluster, PostgreSQL and this program, and what a hypervisor has withheld. */
 function processorTimes() {
     const { user, system } = process.cpuUsage();
-    const out = { wallet: 0, nodes: 0, database: 0, generator: (user + system) / 1000 };
+    const stolen = 10 * Number(readFileSync('/proc/stat', 'utf8').split(/\s+/)[8]);
+    const out = { wallet: 0, nodes: 0, database: 0, generator: (user + system) / 1000, stolen };
     for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
         try {
             const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
@@ -85,6 +86,14 @@ async function offerPayments(payers, perSecond, finished, retry = true) {
     return { times, rejections, summary: `${rate.toFixed(1)} per second, ${latencies(times)}` };
 }
 
+/** Pays at --perSecond for --seconds, and prints the latency and the processor time. */
+async function measureSteadyRate(what, payers) {
+    const before = processorTimes();
+    const { times, summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
+    tell(what, summary);
+    tell('processor time per payment', Object.entries(processorTimes()).map(([part, ms]) => `${part} ${((ms - before[part]) / times.length).toFixed(2)} ms`).join(', '));
+}
+
 /** Runs an administrator's operation, and prints the time until all of its payments are in a block. */
 async function timed(what, admin, path, body) {
     const began = performance.now();
@@ -125,8 +134,7 @@ async function measurePages(payers) {
     for (let i = 0; i < options.pages; i += 10) await Promise.all(Array.from({ length: Math.min(10, options.pages - i) }, (_, j) => open(i + j)));
     // Idle streams start to end after 20 s. The measurement must include their reconnections.
     await sleep(Math.max(0, began + 25_000 - performance.now()));
-    const { summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
-    tell(`the same with ${options.pages} open pages`, summary);
+    await measureSteadyRate(`the same with ${options.pages} open pages`, payers);
     state.closed = true;
     for (const one of agents) one.destroy();
 }
@@ -172,10 +180,7 @@ try {
 
     // The first payments are not measured, because they open connections and prepare statements.
     await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond);
-    const before = processorTimes();
-    const { times, summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
-    tell(`${times.length} payments by ${payers.length} users, at ${options.perSecond} per second`, summary);
-    tell('processor time per payment', Object.entries(processorTimes()).map(([part, ms]) => `${part} ${((ms - before[part]) / times.length).toFixed(2)} ms`).join(', '));
+    await measureSteadyRate(`${options.perSecond * options.seconds} payments by ${payers.length} users, at ${options.perSecond} per second`, payers);
 
     if (options.pages) await measurePages(payers);
     if (options.overload) {
