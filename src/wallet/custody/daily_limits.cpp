@@ -57,8 +57,7 @@ std::vector<std::pair<std::string, uint256>> limits_of(const PolicyOptions& poli
     if (owner == MINT_ALLOWANCES) {
         return {{owner, policy.total_daily_limit}};
     }
-    const bool is_user = owner != TREASURY_ID && owner != PAYROLL_KEY_ID;
-    return {{owner, is_user ? policy.user_daily_limit : uint256{}},
+    return {{owner, is_company_key(owner) ? uint256{} : policy.user_daily_limit},
             {COMPANY, policy.total_daily_limit}};
 }
 

@@ -7,6 +7,7 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace otento::custody {
@@ -17,6 +18,11 @@ inline constexpr const char* TREASURY_ID = "office";
 /// The owner ID of the payroll key, which mints within an allowance that the treasury has signed.
 /// It must not change either. All other key owners are users.
 inline constexpr const char* PAYROLL_KEY_ID = "payroll";
+
+/// Returns true for the treasury and the payroll key, and false for a user's ID.
+[[nodiscard]] constexpr bool is_company_key(std::string_view owner) noexcept {
+    return owner == TREASURY_ID || owner == PAYROLL_KEY_ID;
+}
 
 /// A newly created account key.
 struct NewKey {

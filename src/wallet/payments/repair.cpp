@@ -192,7 +192,6 @@ Outcome<void> reissue_displaced(const PaymentServices& services,
 Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayment& first) {
     const PendingPayment& payment = first.payment;
     const bool is_treasury = payment.signer == TREASURY_ID;
-    const bool is_user = !is_treasury && payment.signer != PAYROLL_KEY_ID;
     const uint64_t begin = first.state.next_nonce;
     const uint64_t end = std::min(payment.nonce, begin + FILLERS_AT_ONCE_MAX);
     // A user requests all payments that their key signs, so the index on `person` finds them.
@@ -200,7 +199,7 @@ Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayme
         services.database.run(
             std::string("SELECT 1 FROM payments WHERE signer = $1 AND nonce >= $2 AND nonce < $3 "
                         "AND state <> 'failed'") +
-                (is_user ? " AND person = $1" : "") + " LIMIT 1",
+                (custody::is_company_key(payment.signer) ? "" : " AND person = $1") + " LIMIT 1",
             {payment.signer, static_cast<int64_t>(begin), static_cast<int64_t>(end)}));
     TRY(const auto keys,
         services.database.run("SELECT sealed_key FROM people WHERE id = $1", {payment.signer}));

@@ -20,7 +20,7 @@ constexpr size_t STEP_WEIGHT = 500;
 constexpr size_t GRANT_WEIGHT = 25;
 /// The most payments that one step sends, and the most that it checks.
 constexpr size_t STEP_PAYMENTS_MAX = 1'000;
-/// The number of payments of signs_in_bulk() accounts in one step that shows a bulk operation.
+/// The number of the company's payments in one step that shows a bulk operation.
 constexpr int64_t BULK_PAYMENTS_MIN = 50;
 /// The number of checks after which other accounts stop waiting for a payment that is sent again
 /// after a ledger restore.
@@ -32,11 +32,6 @@ constexpr std::string_view LIST_PENDING = R"(
 constexpr std::string_view LIST_REPLAYS = R"(
     SELECT id, tx, signer, receiver, kind FROM payments WHERE state = 'sending' AND replay > 0
     ORDER BY replay DESC, block, log_index, created_ms, nonce LIMIT $1)";
-
-/// Returns true for the accounts that sign payrolls and other bulk operations.
-bool signs_in_bulk(std::string_view signer) {
-    return signer == TREASURY_ID || signer == PAYROLL_KEY_ID;
-}
 
 template <typename Listed>
 Listed listed_from(const sql::Row& row) {
@@ -167,7 +162,8 @@ Outcome<std::vector<Hash>> Sender::scan() {
         }
         return entry.second.scan != scans_;
     });
-    if (std::ranges::count_if(unsent, signs_in_bulk, &Listed::signer) >= BULK_PAYMENTS_MIN) {
+    if (std::ranges::count_if(unsent, custody::is_company_key, &Listed::signer) >=
+        BULK_PAYMENTS_MIN) {
         outbox_.bulk_sent_ms = now;
     }
     TRY(const auto payments, load(unsent));
@@ -213,7 +209,7 @@ Outcome<void> Sender::send(const std::vector<PendingPayment>& payments, bool fir
             batch.last_raw = std::move(raws[i]);
             batch.transactions.insert(payments[i].transaction);
             batch.has_successors =
-                batch.has_successors || replaying_ || signs_in_bulk(payments[i].signer);
+                batch.has_successors || replaying_ || custody::is_company_key(payments[i].signer);
         } else if (first_time &&
                    coin::classify_send_error(rejections[i]) == coin::SendError::nonce_too_low) {
             // Only a receipt shows whether it was this transaction that used the nonce.

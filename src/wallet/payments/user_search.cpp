@@ -91,7 +91,7 @@ sql::Executions term_rows(std::span<const User> users) {
 /// belongs to it only at the first.
 bool is_listed(const User& user, const UserQuery& query, const std::string& form,
                const UserCursor& cursor) {
-    if (user.id == TREASURY_ID || user.id == PAYROLL_KEY_ID || user.id == query.excluded_id ||
+    if (custody::is_company_key(user.id) || user.id == query.excluded_id ||
         !user.merged_into.empty() || (!user.active && !query.include_disabled)) {
         return false;
     }
