@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { freePorts, run, removeFolder } from '../e2e/lib.mjs';
+import { TEST_DATA, freePorts, run, removeFolder } from '../e2e/lib.mjs';
 import { logInAs } from '../e2e/wallet/wallet.mjs';
 
 /** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/how-to/run-a-cluster.md requires. */
@@ -18,9 +18,11 @@ async function moveToFreePorts(folder, binaries) {
         return free;
     };
     for (const name of ['balancer', 'page', 'wallet']) state[name] = `127.0.0.1:${await move(state[name].split(':')[1])}`;
+    if (state.publisher) state.publisher.metrics = `127.0.0.1:${await move(state.publisher.metrics.split(':')[1])}`;
     for (const node of state.nodes) {
         for (const name of ['p2pPort', 'raftPort', 'httpPort']) node[name] = await move(node[name]);
     }
+    if (state.publisher) state.publisher.nodes = state.nodes.map((node) => `http://127.0.0.1:${node.httpPort}`).join();
     state.flags.push('--advertise', '127.0.0.1');  // A node announces new ports only if it knows its address.
     writeFileSync(file, JSON.stringify(state));
     for (const name of ['nodes.txt', ...state.nodes.map((node) => `${node.name}/static-nodes.json`)]) {
@@ -30,13 +32,14 @@ async function moveToFreePorts(folder, binaries) {
 }
 
 export class FleetRelease {
-    /** Unpacks the sample in the folder `release` into a temporary folder. */
-    constructor(release, otento) {
-        this.record = JSON.parse(readFileSync(join(release, 'record.json'), 'utf8'));
+    /** Unpacks the sample of the release with this commit hash into a temporary folder. */
+    constructor(commit, otento) {
+        this.sample = join(TEST_DATA, 'releases', commit);
+        this.record = JSON.parse(readFileSync(join(this.sample, 'record.json'), 'utf8'));
         this.binaries = dirname(otento);
         this.dir = mkdtempSync(join(tmpdir(), 'otento-release-'));
         this.archive = join(this.dir, 'archive');
-        execFileSync('tar', ['--zstd', '--no-same-owner', '-xf', join(release, 'fleet-wallet-archive.tar.zst'), '-C', this.dir]);
+        execFileSync('tar', ['--zstd', '--no-same-owner', '-xf', join(this.sample, 'fleet-wallet-archive.tar.zst'), '-C', this.dir]);
     }
 
     /** Runs one of the three programs, requires exit code 0 and returns its standard output. */
