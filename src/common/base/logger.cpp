@@ -70,7 +70,15 @@ bool enabled(Level level) noexcept {
 }
 
 void write(Level level, std::string_view module, std::string_view line) {
-    instance().log(to_spdlog(level), "[{}] {}", module, printable(line));
+    const std::string text = fmt::format("[{}] {}", module, printable(line));
+    instance().log(to_spdlog(level), spdlog::string_view_t(text));
+}
+
+void write_formatted(Level level, std::string_view module, fmt::string_view format,
+                     fmt::format_args args) {
+    if (enabled(level)) {
+        write(level, module, fmt::vformat(format, args));
+    }
 }
 
 void flush() noexcept {

@@ -18,29 +18,26 @@ void set_level(Level level) noexcept;
 [[nodiscard]] bool enabled(Level level) noexcept;
 /// `line` comes out as printable() has it.
 void write(Level level, std::string_view module, std::string_view line);
+/// Formats a line and writes it, if `level` is enabled.
+void write_formatted(Level level, std::string_view module, fmt::string_view format,
+                     fmt::format_args args);
 void flush() noexcept;
 
 template <typename... Args>
-void log(Level level, std::string_view module, fmt::format_string<Args...> format, Args&&... args) {
-    if (enabled(level)) {
-        write(level, module, fmt::format(format, std::forward<Args>(args)...));
-    }
-}
-template <typename... Args>
 void debug(std::string_view module, fmt::format_string<Args...> format, Args&&... args) {
-    log(Level::debug, module, format, std::forward<Args>(args)...);
+    write_formatted(Level::debug, module, format, fmt::make_format_args(args...));
 }
 template <typename... Args>
 void info(std::string_view module, fmt::format_string<Args...> format, Args&&... args) {
-    log(Level::info, module, format, std::forward<Args>(args)...);
+    write_formatted(Level::info, module, format, fmt::make_format_args(args...));
 }
 template <typename... Args>
 void warn(std::string_view module, fmt::format_string<Args...> format, Args&&... args) {
-    log(Level::warn, module, format, std::forward<Args>(args)...);
+    write_formatted(Level::warn, module, format, fmt::make_format_args(args...));
 }
 template <typename... Args>
 void error(std::string_view module, fmt::format_string<Args...> format, Args&&... args) {
-    log(Level::error, module, format, std::forward<Args>(args)...);
+    write_formatted(Level::error, module, format, fmt::make_format_args(args...));
 }
 
 }  // namespace otento::logger
