@@ -4,11 +4,11 @@
 # otento_precompiled(target set): `plain` for modules without exceptions, `exceptions`, or `test`.
 option(OTENTO_PRECOMPILED "Parse standard headers once" ON)
 
-set(OTENTO_STANDARD_HEADERS <algorithm> <array> <atomic> <chrono> <cstdint> <deque> <expected> <functional> <map> <memory>
+set(OTENTO_STANDARD_HEADERS <algorithm> <array> <atomic> <chrono> <cstdint> <deque> <functional> <map> <memory>
   <optional> <set> <span> <string> <string_view> <thread> <unordered_map> <utility> <variant> <vector>)
 
 # Optimizing the tests' own code takes far longer than running it. The modules under test are built as they ship.
-set(OTENTO_TEST_OPTIONS -O0)
+set(OTENTO_TEST_OPTIONS -O0 $<$<CXX_COMPILER_ID:GNU>:-ffold-simple-inlines>)
 # With sanitizers, the same holds for Boost's templates. The modules without exceptions, where tests spend their time, stay optimized.
 set(OTENTO_EXCEPTIONS_OPTIONS)
 if(OTENTO_SANITIZE)

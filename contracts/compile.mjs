@@ -4,13 +4,39 @@
 //  compile.mjs FILE               writes the coin's artifact as C++ for src/wallet/coin
 //  compile.mjs --permission       prints [{name, abi, code}] of the permission contracts, with deployed bytecode
 //  compile.mjs --permission FILE  writes their bytecode as C++ for src/ledger/permission_genesis
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 
 const require = createRequire(import.meta.url);
 const LITERAL_MAX = 16_000;  // C++ compilers limit the length of a string literal.
 const CODE_BYTES_MAX = 24_576;  // EIP-170
+
+/**
+ * Returns solc's output for a standard JSON input. The output is cached, because each build preset needs the same one. The cache
+ * is in node_modules, so that it disappears when the compiler or an imported library is updated.
+ *
+ * @param {string} input
+ * @returns {string}
+ */
+function runSolc(input) {
+    const folder = fileURLToPath(new URL('node_modules/.cache/solc/', import.meta.url));
+    const cached = folder + createHash('sha256').update(input).digest('hex');
+    if (existsSync(cached)) return readFileSync(cached, 'utf8');
+    // V8 would spend longer on optimizing solc's WebAssembly than one run gains from it.
+    setFlagsFromString('--wasm-lazy-compilation');
+    setFlagsFromString('--wasm-tiering-budget=100000000');
+    const output = require('solc').compile(input, { import: (/** @type {string} */ path) => {
+        const file = fileURLToPath(new URL(`node_modules/${path}`, import.meta.url));
+        return existsSync(file) ? { contents: readFileSync(file, 'utf8') } : { error: `import not found: ${path}` };
+    } });
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(`${cached}.${process.pid}`, output);
+    renameSync(`${cached}.${process.pid}`, cached);
+    return output;
+}
 
 /**
  * Compiles Solidity files with solc, and throws on any error or warning.
@@ -23,16 +49,13 @@ const CODE_BYTES_MAX = 24_576;  // EIP-170
 function compile(files, runs, viaIR = false) {
     const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
     /** @type {{ errors?: { severity: string, formattedMessage: string }[], contracts: any }} */
-    const output = JSON.parse(require('solc').compile(JSON.stringify({
+    const output = JSON.parse(runSolc(JSON.stringify({
         language: 'Solidity',
         sources: Object.fromEntries(files.map((file) => [file, { content: read(file) }])),
         // Chains migrated from GoQuorum may not support opcodes added after Byzantium.
         settings: { evmVersion: 'byzantium', optimizer: { enabled: true, runs }, viaIR, metadata: { bytecodeHash: 'none' },
             outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } } },
-    }), { import: (/** @type {string} */ path) => {
-        const file = fileURLToPath(new URL(`node_modules/${path}`, import.meta.url));
-        return existsSync(file) ? { contents: readFileSync(file, 'utf8') } : { error: `import not found: ${path}` };
-    } }));
+    })));
     const errors = (output.errors ?? []).map((one) => one.formattedMessage).filter((text) => !text.includes('older than constantinople is deprecated'));
     if (errors.length > 0) throw new Error(errors.join('\n'));
     return output.contracts;

@@ -17,6 +17,34 @@ as_root() {
     fi
 }
 
+# await SECONDS COMMAND...: repeats the command until it succeeds, and fails when the time is up.
+await() {
+    local deadline=$((SECONDS + $1))
+    shift
+    until "$@"; do
+        [ "$SECONDS" -lt "$deadline" ] || return 1
+        sleep 0.1
+    done
+}
+
+# lock NAME HOLDER: waits until no other script holds the lock NAME, and keeps it until this script and its children have ended.
+# A script that runs in the background sets OTENTO_BUILD_LOG to the file with its output, which a waiting script then shows.
+lock() {
+    local file="$BUILD/$1.lock" log
+    mkdir -p "$BUILD"
+    exec 8>>"$file"
+    if ! flock --nonblock 8; then
+        say "waiting for $2"
+        log="$(cat "$file")"
+        if [ -f "$log" ]; then
+            flock 8 &
+            tail --lines 1 --follow --pid $! "$log" >&2
+        fi
+        flock 8
+    fi
+    printf '%s' "${OTENTO_BUILD_LOG:-}" >"$file"
+}
+
 # Major version of the Node.js on PATH; 0 if there is none.
 node_major() {
     local version

@@ -19,6 +19,9 @@ const targets = new Set(execFileSync('ninja', ['-C', build, '-t', 'targets', 'al
 /** @type {Set<string>} */
 const needed = new Set();
 const selected = tests(chosen);
+// CTest knows a unit test's name only after its program is built. The name starts with the module: raft.ElectionTest
+const module = chosen.join(' ').match(/(?:-R|--tests-regex)[ =]?\^?([a-z0-9_]+)/)?.[1];
+if (module) selected.push(...tests(['-R', `^${module}[.].*_NOT_BUILT$`]));
 /** @type {string[]} */
 const files = selected.flatMap((test) => [...test.command ?? [],
     ...test.properties.find((property) => property.name === 'REQUIRED_FILES')?.value ?? []]);
@@ -28,13 +31,6 @@ for (const argument of files) {
 }
 // Some subcommands of otento run separate programs.
 if (needed.has('bin/otento')) for (const name of ['console', 'tools']) needed.add(`bin/otento-${name}`);
-
-// CTest knows a unit test's name only after its program is built. The name starts with the module: raft.ElectionTest.…
-for (const { name } of selected.filter((test) => test.name.endsWith('_NOT_BUILT'))) {
-    needed.add(name.replace('_NOT_BUILT', ''));
-}
-const module = chosen.join(' ').match(/(?:-R|--tests-regex)[ =]?\^?([a-z0-9]+)/)?.[1];
-if (module && targets.has(`${module}_test`)) needed.add(`${module}_test`);
 
 // If no target is known, the selection may name a unit test in any program.
 const everything = chosen.length === 0 || (needed.size === 0 && !selected.some((test) => test.command));

@@ -37,16 +37,6 @@ stop_witness() {
     done
 }
 
-# await SECONDS COMMAND...: repeats the command until it succeeds, and fails when the time is up.
-await() {
-    local deadline=$((SECONDS + $1))
-    shift
-    until "$@"; do
-        [ "$SECONDS" -lt "$deadline" ] || return 1
-        sleep 0.1
-    done
-}
-
 # start_witness FOLDER PORT: starts the witness unless it runs. A witness that has run before keeps its key and port.
 start_witness() (
     mkdir -p "$1"

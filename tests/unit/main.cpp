@@ -2,10 +2,43 @@
 #include <gtest/gtest.h>
 
 #include <cstdio>
+#include <string>
+#include <string_view>
+
+namespace {
+
+/// Returns the name of the folder that holds the test's file, which is the name of its module.
+std::string module_of(const testing::TestInfo& test) {
+    const std::string file = test.file();
+    const std::string folder = file.substr(0, file.rfind('/'));
+    return folder.substr(folder.rfind('/') + 1);
+}
+
+/// Prints MODULE.SUITE for each suite. Fails if two modules use the same name for a suite.
+int list_suites() {
+    const testing::UnitTest& all = *testing::UnitTest::GetInstance();
+    for (int i = 0; i < all.total_test_suite_count(); ++i) {
+        const testing::TestSuite& suite = *all.GetTestSuite(i);
+        const std::string module = module_of(*suite.GetTestInfo(0));
+        const std::string last = module_of(*suite.GetTestInfo(suite.total_test_count() - 1));
+        if (module != last) {
+            std::fprintf(stderr, "the modules %s and %s both have a suite %s: rename one\n",
+                         module.c_str(), last.c_str(), suite.name());
+            return 1;
+        }
+        std::printf("%s.%s\n", module.c_str(), suite.name());
+    }
+    return 0;
+}
+
+}  // namespace
 
 int main(int count, char** words) {
     constexpr int SKIPPED = 77;
     testing::InitGoogleTest(&count, words);
+    if (count == 2 && std::string_view(words[1]) == "--list-suites") {
+        return list_suites();
+    }
     if (RUN_ALL_TESTS() != 0) {
         return 1;
     }

@@ -12,7 +12,7 @@ namespace {
 using namespace testing;
 
 // S1: libraft let the survivor of a shrink to one lead without raising the term.
-TEST(Membership, S1_two_voters_shrink_to_one_without_two_leaders_in_a_term) {
+TEST(Members, S1_two_voters_shrink_to_one_without_two_leaders_in_a_term) {
     Cluster cluster;
     cluster.add_all(voters({1, 2}));
     cluster.elect(1);
@@ -34,7 +34,7 @@ TEST(Membership, S1_two_voters_shrink_to_one_without_two_leaders_in_a_term) {
     EXPECT_EQ(cluster.current_leader(), 2U);
 }
 
-TEST(Membership, S1_two_voters_shrink_to_one_also_through_a_restart) {
+TEST(Members, S1_two_voters_shrink_to_one_also_through_a_restart) {
     Cluster cluster;
     cluster.add_all(voters({1, 2}));
     cluster.elect(1);
@@ -52,7 +52,7 @@ TEST(Membership, S1_two_voters_shrink_to_one_also_through_a_restart) {
     EXPECT_TRUE(cluster.agreed({1, 2}));
 }
 
-TEST(Membership, demoted_leader_does_not_count_itself) {
+TEST(Members, demoted_leader_does_not_count_itself) {
     Cluster cluster;
     cluster.add_all(voters({1, 2}));
     cluster.elect(1);
@@ -67,7 +67,7 @@ TEST(Membership, demoted_leader_does_not_count_itself) {
 
 // S2: the flaw of single-server changes found in 2015. Four servers; the leader of term 1 adds a
 // fifth, the leader of term 2 removes the first, and both think they have a majority.
-TEST(Membership, S2_change_waits_for_a_commit_in_the_current_term) {
+TEST(Members, S2_change_waits_for_a_commit_in_the_current_term) {
     Cluster cluster;
     const Configuration four = with(voters({1, 2, 3, 4}), 5, false);
     cluster.add_all(four);
@@ -103,7 +103,7 @@ TEST(Membership, S2_change_waits_for_a_commit_in_the_current_term) {
 }
 
 // S3: a change in the middle of a batch has its own index, not that of the batch.
-TEST(Membership, S3_change_inside_a_batch_survives_a_cut_behind_it_and_not_one_before_it) {
+TEST(Members, S3_change_inside_a_batch_survives_a_cut_behind_it_and_not_one_before_it) {
     const Configuration four = with(THREE, 4, true);
     for (const Index cut : {Index{2}, Index{3}}) {
         Solo solo(3, THREE);
@@ -116,7 +116,7 @@ TEST(Membership, S3_change_inside_a_batch_survives_a_cut_behind_it_and_not_one_b
     }
 }
 
-TEST(Membership, S3_two_changes_in_one_message_roll_back_one_by_one) {
+TEST(Members, S3_two_changes_in_one_message_roll_back_one_by_one) {
     const Configuration four = with(THREE, 4, true);
     const Configuration five = with(four, 5, true);
     Solo solo(3, THREE);
@@ -130,7 +130,7 @@ TEST(Membership, S3_two_changes_in_one_message_roll_back_one_by_one) {
     EXPECT_EQ(solo->configuration_index(), 0U);
 }
 
-TEST(Membership, change_takes_effect_when_appended_and_again_after_a_restart) {
+TEST(Members, change_takes_effect_when_appended_and_again_after_a_restart) {
     DurableState durable{.term = 1};
     const Configuration four = with(THREE, 4, true);
     const Bytes encoded = encode_configuration(four);
@@ -145,7 +145,7 @@ TEST(Membership, change_takes_effect_when_appended_and_again_after_a_restart) {
     EXPECT_EQ(solo->configuration_at(1), THREE);
 }
 
-TEST(Membership, one_change_at_a_time) {
+TEST(Members, one_change_at_a_time) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -155,7 +155,7 @@ TEST(Membership, one_change_at_a_time) {
     EXPECT_TRUE(cluster.change(1, with(cluster.raft(1).configuration(), 5, false)).has_value());
 }
 
-TEST(Membership, impossible_changes_are_refused_and_leave_no_trace) {
+TEST(Members, impossible_changes_are_refused_and_leave_no_trace) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -181,7 +181,7 @@ TEST(Membership, impossible_changes_are_refused_and_leave_no_trace) {
     EXPECT_EQ(cluster.change(2, THREE).error(), StepError::not_leader);
 }
 
-TEST(Membership, last_voter_cannot_be_removed) {
+TEST(Members, last_voter_cannot_be_removed) {
     Cluster cluster;
     cluster.add_all(voters({1}));
     cluster.tick(1);
@@ -189,7 +189,7 @@ TEST(Membership, last_voter_cannot_be_removed) {
     EXPECT_EQ(cluster.change(1, with(voters({1}), 1, false)).error(), StepError::bad_change);
 }
 
-TEST(Membership, single_voter_grows_to_three) {
+TEST(Members, single_voter_grows_to_three) {
     Cluster cluster;
     cluster.add_all(voters({1}));
     cluster.tick(1);
@@ -206,7 +206,7 @@ TEST(Membership, single_voter_grows_to_three) {
     EXPECT_TRUE(cluster.agreed({1, 2, 3}));
 }
 
-TEST(Membership, learner_gets_the_log_and_does_not_count) {
+TEST(Members, learner_gets_the_log_and_does_not_count) {
     Cluster cluster;
     const Configuration configuration = with(THREE, 4, false);
     cluster.add_all(configuration);
@@ -219,7 +219,7 @@ TEST(Membership, learner_gets_the_log_and_does_not_count) {
     EXPECT_EQ(cluster.raft(1).commit_index(), 1U);
 }
 
-TEST(Membership, removed_leader_leads_until_the_change_is_committed) {
+TEST(Members, removed_leader_leads_until_the_change_is_committed) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -237,7 +237,7 @@ TEST(Membership, removed_leader_leads_until_the_change_is_committed) {
     EXPECT_TRUE(cluster.agreed({2, 3}));
 }
 
-TEST(Membership, removed_peer_learns_of_it) {
+TEST(Members, removed_peer_learns_of_it) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -252,7 +252,7 @@ TEST(Membership, removed_peer_learns_of_it) {
     EXPECT_EQ(cluster.raft(3).last_index(), 2U);
 }
 
-TEST(Membership, removed_peer_that_never_answers_is_let_go_as_well) {
+TEST(Members, removed_peer_that_never_answers_is_let_go_as_well) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -262,7 +262,7 @@ TEST(Membership, removed_peer_that_never_answers_is_let_go_as_well) {
     EXPECT_EQ(cluster.raft(1).progress().size(), 1U);
 }
 
-TEST(Membership, removed_server_with_its_old_log_disturbs_nobody) {
+TEST(Members, removed_server_with_its_old_log_disturbs_nobody) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);
@@ -278,7 +278,7 @@ TEST(Membership, removed_server_with_its_old_log_disturbs_nobody) {
     EXPECT_EQ(cluster.raft(1).term(), term);
 }
 
-TEST(Membership, server_rejoins_with_a_new_id_and_its_old_log) {
+TEST(Members, server_rejoins_with_a_new_id_and_its_old_log) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(3);
@@ -303,7 +303,7 @@ TEST(Membership, server_rejoins_with_a_new_id_and_its_old_log) {
     EXPECT_EQ(cluster.raft(9).role(), Role::follower);
 }
 
-TEST(Membership, address_of_a_member_may_change_without_touching_voters) {
+TEST(Members, address_of_a_member_may_change_without_touching_voters) {
     Cluster cluster;
     cluster.add_all(THREE);
     cluster.elect(1);

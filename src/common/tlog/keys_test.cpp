@@ -9,7 +9,7 @@
 namespace otento::tlog {
 namespace {
 
-TEST(Keys, text_forms_agree_with_go) {
+TEST(NoteKeys, text_forms_agree_with_go) {
     const SignerKey log("example.com/log", KeyType::log, testing::filled(1));
     const SignerKey witness("example.com/witness", KeyType::cosigner, testing::filled(2));
     EXPECT_EQ(format_signer_key(log), testing::GO_LOG_SIGNER);
@@ -19,11 +19,11 @@ TEST(Keys, text_forms_agree_with_go) {
     EXPECT_EQ(parse_verifier_key(testing::GO_WITNESS_VERIFIER).value(), witness.verifier());
 }
 
-TEST(Keys, member_seed_is_hkdf_of_the_node_key) {
+TEST(NoteKeys, member_seed_is_hkdf_of_the_node_key) {
     EXPECT_EQ(to_hex(derive_member_seed(testing::filled(3))), testing::GO_MEMBER_SEED);
 }
 
-TEST(Keys, a_changed_or_shortened_key_is_rejected) {
+TEST(NoteKeys, a_changed_or_shortened_key_is_rejected) {
     const auto check = [](std::string_view text, const auto& parse) {
         for (size_t i = 0; i < text.size(); ++i) {
             std::string changed(text);
@@ -37,7 +37,7 @@ TEST(Keys, a_changed_or_shortened_key_is_rejected) {
     EXPECT_FALSE(parse_verifier_key(testing::GO_LOG_SIGNER));
 }
 
-TEST(Keys, names_have_no_spaces_or_plus_signs) {
+TEST(NoteKeys, names_have_no_spaces_or_plus_signs) {
     EXPECT_TRUE(is_key_name("m\xc3\xbcnchen.example/log"));
     for (const char* wrong :
          {"", "a b", "a+b", "a\tb", "a\n", "\xc2\xa0", "\xe2\x80\x83", "\xff"}) {

@@ -7,7 +7,6 @@ otento_module(custody
 if(TARGET custody_test)
   add_library(own_iv_token MODULE testing/own_iv_token.cpp)
   target_link_libraries(own_iv_token PRIVATE PkgConfig::p11kit otento_warnings)
-  add_dependencies(custody_test own_iv_token)
-  set_property(SOURCE local_signer_test.cpp APPEND PROPERTY
-    COMPILE_DEFINITIONS OWN_IV_TOKEN_PATH="$<TARGET_FILE:own_iv_token>")
+  add_dependencies(custody_test_settings own_iv_token)
+  set_target_properties(own_iv_token PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endif()

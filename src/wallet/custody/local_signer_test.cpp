@@ -197,9 +197,11 @@ TEST_F(LocalSignerTest, behaves_the_same_through_a_socket) {
 }
 
 TEST(Pkcs11Key, keeps_the_iv_that_the_token_generates) {
+    const std::string token =
+        std::filesystem::read_symlink("/proc/self/exe").replace_filename("libown_iv_token.so");
     for (const char* pin : {"ignores-the-iv", "requires-zeros"}) {
-        const auto key = open_device_key(
-            std::string("pkcs11:object=key?module-path=" OWN_IV_TOKEN_PATH "&pin-value=") + pin);
+        const auto key =
+            open_device_key("pkcs11:object=key?module-path=" + token + "&pin-value=" + pin);
         ASSERT_TRUE(key) << key.error();
         const Bytes secret{1, 2, 3};
         const auto sealed = (*key)->seal(secret);

@@ -5,12 +5,12 @@
 namespace otento::money {
 namespace {
 
-TEST(Csv, escapes_formulas) {
+TEST(CsvOut, escapes_formulas) {
     EXPECT_EQ(write_csv({{"=1+1", "@x", "-5", "a\"b", "x,y", "12.50"}}),
               "\xef\xbb\xbf'=1+1,'@x,'-5,\"a\"\"b\",\"x,y\",12.50\r\n");
 }
 
-TEST(Csv, keeps_user_text_that_a_spreadsheet_would_convert) {
+TEST(CsvOut, keeps_user_text_that_a_spreadsheet_would_convert) {
     for (const std::string text :
          {"007", "1/2", "3-4", "9:30", "1e5", "1.50", "50%", "1234567890123456"}) {
         EXPECT_EQ(text_cell(text), "'" + text);
