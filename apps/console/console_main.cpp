@@ -1,5 +1,6 @@
 // otento-console: the JavaScript console, apart from the node so that no JavaScript engine is in
 // it. `otento attach` runs it.
+#include <apps/shared/run_main.hpp>
 #include <common/base/printable.hpp>
 #include <common/cli/read_arguments.hpp>
 #include <common/cli/version.hpp>
@@ -97,5 +98,5 @@ int run(const std::vector<std::string>& arguments) {
 }  // namespace otento::apps
 
 int main(int argc, char** argv) {
-    return otento::apps::run(std::vector<std::string>(argv + 1, argv + argc));
+    return otento::apps::run_main(argc, argv, otento::apps::run);
 }

@@ -1,5 +1,6 @@
 // The entry point of otento-fleet: parses the command line and runs the selected subcommand.
 #include <apps/fleet/fleet_program.hpp>
+#include <apps/shared/run_main.hpp>
 #include <apps/shared/stop_signal.hpp>
 
 #include <common/base/printable.hpp>
@@ -101,6 +102,5 @@ int run(std::span<const std::string> words) {
 }  // namespace otento::apps
 
 int main(int argc, char** argv) {
-    const std::vector<std::string> words(argv + 1, argv + argc);
-    return otento::apps::run(words);
+    return otento::apps::run_main(argc, argv, otento::apps::run);
 }

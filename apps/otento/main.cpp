@@ -3,6 +3,7 @@
 #include <apps/shared/allocator.hpp>
 #include <apps/shared/commands.hpp>
 #include <apps/shared/crash_report.hpp>
+#include <apps/shared/run_main.hpp>
 #include <server/commands/archive_reader.hpp>
 #include <server/commands/sibling_program.hpp>
 #include <server/lifecycle/disk_retry.hpp>
@@ -159,5 +160,5 @@ int run(std::span<const std::string> arguments) {
 int main(int argc, char** argv) {
     otento::apps::configure_allocator();
     otento::apps::report_crashes(otento::cli::version());
-    return otento::apps::run(std::vector<std::string>(argv + 1, argv + argc));
+    return otento::apps::run_main(argc, argv, otento::apps::run);
 }

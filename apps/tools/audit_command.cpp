@@ -209,7 +209,7 @@ int run_audit(const config::CommandLine& line) {
             [&](const migrate::BlockCallback& visit) { return migrate::walk_chain(*view, visit); },
             view->config(), *members, line.tool);
     }
-    // Without a genesis a file holds classic blocks throughout.
+    // Without a genesis file, the audit takes the first of Otento's seals as the switch.
     types::ChainConfig config;
     config.rule_set = types::RuleSet::classic;
     if (!options.genesis.empty()) {

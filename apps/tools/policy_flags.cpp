@@ -52,11 +52,11 @@ ToolResult<std::optional<attest::Requirements>> read_requirements(const config::
     TRY(tlog::Policy policy, attest::read_policy(options.policy));
     attest::Requirements out{.policy = std::move(policy),
                              .max_age_s = options.max_age_s.value_or(DEFAULT_MAX_AGE_S)};
-    if (!options.since.empty()) {
-        TRY(const std::string note, attest::read_checkpoint_file(options.since));
+    for (const std::string& path : options.since) {
+        TRY(const std::string note, attest::read_checkpoint_file(path));
         const auto kept = attest::checkpoint_in(note);
         ASSERT(kept.has_value());
-        out.since = kept->tree;
+        out.since.push_back(kept->tree);
     }
     return std::optional(std::move(out));
 }

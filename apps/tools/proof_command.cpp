@@ -64,7 +64,7 @@ ToolResult<proof::VerifiedProof> check_proof(const config::AttestOptions& option
     if (!text) {
         return tool_failure(proof::PROOF_INVALID, text.error().message);
     }
-    TRY(proof::VerifiedProof out, proof::verify_proof_file(policy, *text));
+    TRY(proof::VerifiedProof out, proof::verify_proof_file(policy, *text, unix_time_s()));
     TRY_VOID(proof::check_age(out.attestation, options.max_age_s.value_or(0), unix_time_s()));
     return out;
 }

@@ -92,6 +92,7 @@ ToolResult<void> check_and_recover(const config::CommandLine& line) {
     print_members(members, own.raft_id);
     TRY_VOID(recover::check_members(members, own));
     TRY(const uint64_t archive_generation, compare_with_archive(line, survivor.blocks));
+    TRY_VOID(recover::check_not_superseded(survivor));
     fmt::print(
         "\nThe cluster will continue from block {} with this node as its only member. Blocks that "
         "only the unreachable members have will be lost, and those members cannot rejoin with "

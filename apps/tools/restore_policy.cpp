@@ -12,6 +12,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <sstream>
 
 namespace otento::apps {
@@ -59,7 +60,9 @@ ToolResult<VerifiedTarget> verify_before_restore(const config::ToolOptions& tool
         }
     }
     TRY_VOID(check.history.finish());
-    const tlog::Checkpoint& checkpoint = check.attestation.checkpoint;
+    // The archive's checkpoint may be older than one that the auditor kept.
+    tlog::Checkpoint checkpoint = check.attestation.checkpoint;
+    checkpoint.tree.size = std::max(checkpoint.tree.size, check.history.kept_size());
     if (out.number + 1 < checkpoint.tree.size && !tool.attest.discard_attested) {
         return tool_failure(attest::ATTEST_ROLLBACK,
                             fmt::format("the restore would discard {}. To do so, add "

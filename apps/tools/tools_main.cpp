@@ -3,6 +3,7 @@
 #include <apps/shared/allocator.hpp>
 #include <apps/shared/commands.hpp>
 #include <apps/shared/crash_report.hpp>
+#include <apps/shared/run_main.hpp>
 
 #include <common/cli/version.hpp>
 
@@ -54,5 +55,5 @@ int run_tool(std::span<const std::string> arguments) {
 int main(int argc, char** argv) {
     otento::apps::configure_allocator();
     otento::apps::report_crashes(otento::cli::version());
-    return otento::apps::run_tool(std::vector<std::string>(argv + 1, argv + argc));
+    return otento::apps::run_main(argc, argv, otento::apps::run_tool);
 }

@@ -1,4 +1,5 @@
 // otento-wallet: runs a company coin with a web wallet and an API.
+#include <apps/shared/run_main.hpp>
 #include <apps/wallet/wallet_program.hpp>
 
 #include <apps/shared/stop_signal.hpp>
@@ -159,6 +160,5 @@ int run_wallet(std::span<const std::string> words) {
 }  // namespace otento::apps
 
 int main(int argc, char** argv) {
-    const std::vector<std::string> words(argv + 1, argv + argc);
-    return otento::apps::run_wallet(words);
+    return otento::apps::run_main(argc, argv, otento::apps::run_wallet);
 }

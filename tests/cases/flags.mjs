@@ -94,3 +94,11 @@ describe('command-line flags', CONCURRENT, () => {
         });
     }
 });
+
+describe('flags that name what to check against', CONCURRENT, () => {
+    for (const flag of ['--since', '--policy']) {
+        test(`an empty ${flag} is rejected, because it would switch a check off`, async (t) => {
+            assertRejected(await new Workspace(t).otento('archive', 'verify', 'archive', flag, ''), /must not be empty/);
+        });
+    }
+});

@@ -101,3 +101,17 @@ describe('genesis files', CONCURRENT, () => {
         });
     });
 });
+
+describe('rules that affect existing applications', CONCURRENT, () => {
+    test('init warns that the switch changes the unit of time and caps gas', async (t) => {
+        const workspace = new Workspace(t);
+        const warnings = async (otento) => assertSuccess(await workspace.init('data', quorumGenesis({ otento }))).stderr;
+        assert.match(await warnings({ switchBlock: 50 }), /in seconds instead of nanoseconds[^]*above 16,777,216/);
+        assert.doesNotMatch(await warnings({ switchBlock: 50, transactionGasLimit: 90_000_000 }), /16,777,216/);
+    });
+
+    test("a generated genesis file allows a transaction up to the block's gas limit", async (t) => {
+        const genesis = JSON.parse(assertSuccess(await new Workspace(t).otento('genesis', '--chainid', '7')).stdout);
+        assert.equal(genesis.config.otento.transactionGasLimit, Number(genesis.gasLimit));
+    });
+});

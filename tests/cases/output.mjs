@@ -1,6 +1,7 @@
 // Regression tests for the console, the log and the output of subcommands that users and scripts read.
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
+import { dirname } from 'node:path';
 import { describe, test } from 'node:test';
 import { run } from '../e2e/lib.mjs';
 import { assertRejected, assertSuccess, CONCURRENT, OTENTO, OTENTO_GENESIS, Workspace } from './helpers.mjs';
@@ -85,4 +86,13 @@ describe('console, log and command output', CONCURRENT, () => {
         await member.stop();
         assert.doesNotMatch(member.log, /^2026-12-18T00:00:00\.000Z error/m);
     });
+
+    for (const command of ['otento version', 'otento --help', 'otento import --help', 'otento attach --help', 'otento-fleet --help',
+        'otento-wallet --help']) {
+        test(`${command} fails if its output cannot be written`, async () => {
+            const { code, stderr } = await run('sh', ['-c', `exec "$0"/${command} >/dev/full`, dirname(OTENTO)]);
+            assert.equal(code, 1, stderr);
+            assert.match(stderr, /cannot write to the standard output/);
+        });
+    }
 });

@@ -20,6 +20,9 @@ const HASH = /^0x[0-9a-f]{64}$/;
 
 const startNode = (t, ...flags) => new Workspace(t).startSingleNode({ genesis: quorumGenesis(), flags });
 
+const requestWithoutVersion = async (node) => (await fetch(node.url, { method: 'POST', headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ id: 1, method: 'eth_blockNumber', params: [] }) })).json();
+
 describe('JSON-RPC', CONCURRENT, () => {
     // A generator of Raft networks sets these forks to null. Clients still sign with the ID from eth_chainId.
     test('a chain without eip155Block accepts a transaction that is signed for its chain ID', async (t) => {
@@ -75,5 +78,20 @@ describe('JSON-RPC', CONCURRENT, () => {
         assert.deepEqual(await requestFrom(listedOrigin), { result: '0xa', allowedOrigin: listedOrigin });
         const extensionOrigin = `chrome-extension://${'a'.repeat(32)}`;
         assert.deepEqual(await requestFrom(extensionOrigin), { result: '0xa', allowedOrigin: null });
+    });
+
+    test("a chain from GoQuorum responds as GoQuorum did where geth's behaviour differs", async (t) => {
+        const node = await new Workspace(t).startSingleNode({ genesis: quorumGenesis() });
+        for (const range of [{ fromBlock: '0x0', toBlock: '0xffffff' }, { fromBlock: '0x64' }, { fromBlock: '0x64', toBlock: '0x65' }]) {
+            assert.deepEqual(await node.call('eth_getLogs', range), []);
+        }
+        assert.equal((await requestWithoutVersion(node)).result, '0x0');
+        for (const method of ['eth_call', 'eth_estimateGas']) {
+            await assert.rejects(node.call(method, { data: '0x5f5ff3' }), /invalid opcode: PUSH0/);
+        }
+    });
+
+    test('other chains reject a request without the member "jsonrpc"', async (t) => {
+        assert.equal((await requestWithoutVersion(await new Workspace(t).startSingleNode())).error.code, -32600);
     });
 });

@@ -78,7 +78,7 @@ await clusterSuite('bad input on every port', options, async (cluster) => {
         await refused(rpc, 'eth_sendRawTransaction', [good + '00'], /trailing|rlp/i);
         await refused(rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({ ...base, chainId: 1 })], /chain id|invalid sender/);
         await refused(rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({ ...base, gasLimit: 20_000 })], /intrinsic gas too low/);
-        await refused(rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({ ...base, gasLimit: 10_000_000_000 })], /gas limit too high .cap: 16777216/);
+        await refused(rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({ ...base, gasLimit: 10_000_000_000 })], /gas limit too high .cap: config.otento.transactionGasLimit|exceeds block gas limit/);
         await refused(rpc, 'eth_sendRawTransaction', [await wallet.signTransaction({ ...base, value: 10n ** 30n })], /insufficient funds/);
         const list = encodeRlp([...decodeRlp(good).slice(0, -1), '0x' + 'f'.repeat(64)]);  // s above the group order
         await refused(rpc, 'eth_sendRawTransaction', [list], /invalid sender|signature/);

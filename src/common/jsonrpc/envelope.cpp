@@ -14,7 +14,7 @@ bool usable_id(Value id) {
     return id.kind() == Kind::string || id.kind() == Kind::number || id.kind() == Kind::null;
 }
 
-Request read_request(Value value) {
+Request read_request(Value value, VersionRule rule, bool& has_wrong_version) {
     Request out;
     out.id = "null";
     if (!value.is_object()) {
@@ -29,7 +29,9 @@ Request read_request(Value value) {
     const auto version = find_field(value, "jsonrpc");
     const auto method = find_field(value, "method");
     const bool version_ok = version && version->is_string() && version->text() == "2.0";
-    if (!id_ok || !version_ok || !method || !method->is_string() || method->text().empty()) {
+    has_wrong_version = has_wrong_version || !version_ok;
+    if (!id_ok || (!version_ok && rule == VersionRule::required) || !method ||
+        !method->is_string() || method->text().empty()) {
         out.error = invalid_request();
         return out;
     }
@@ -51,9 +53,9 @@ Request read_request(Value value) {
 }
 
 /// The id that a refused batch is answered under: that of its first call.
-std::string_view first_call_id(Value batch) {
+std::string_view first_call_id(Value batch, VersionRule rule, bool& has_wrong_version) {
     for (const Value element : batch) {
-        const Request request = read_request(element);
+        const Request request = read_request(element, rule, has_wrong_version);
         if (!request.error && !request.notification) {
             return request.id;
         }
@@ -63,10 +65,10 @@ std::string_view first_call_id(Value batch) {
 
 }  // namespace
 
-Message read_message(Value root, size_t batch_items_max) {
+Message read_message(Value root, size_t batch_items_max, VersionRule rule) {
     Message out;
     if (!root.is_array()) {
-        out.requests.push_back(read_request(root));
+        out.requests.push_back(read_request(root, rule, out.has_wrong_version));
         return out;
     }
     if (root.size() == 0) {
@@ -75,13 +77,13 @@ Message read_message(Value root, size_t batch_items_max) {
     }
     out.batch = true;
     if (root.size() > batch_items_max) {
-        out.requests.push_back(
-            {.id = first_call_id(root), .error = invalid_request("batch too large")});
+        out.requests.push_back({.id = first_call_id(root, rule, out.has_wrong_version),
+                                .error = invalid_request("batch too large")});
         return out;
     }
     out.requests.reserve(root.size());
     for (const Value element : root) {
-        out.requests.push_back(read_request(element));
+        out.requests.push_back(read_request(element, rule, out.has_wrong_version));
     }
     return out;
 }

@@ -26,11 +26,16 @@ struct Request {
 struct Message {
     bool batch = false;
     std::vector<Request> requests;
+    bool has_wrong_version = false;  ///< A request's member "jsonrpc" is missing or not "2.0".
 };
+
+/// Whether a request is invalid unless its member "jsonrpc" is "2.0".
+enum class VersionRule : uint8_t { required, ignored };
 
 /// What to do with a body that has been parsed. A batch of more than `batch_items_max` elements, or
 /// of none, becomes one request with an error; only the former is still a batch.
-[[nodiscard]] Message read_message(Value root, size_t batch_items_max);
+[[nodiscard]] Message read_message(Value root, size_t batch_items_max,
+                                   VersionRule rule = VersionRule::required);
 
 /// A complete response object.
 void write_error(Writer& out, std::string_view id, const Error& error);

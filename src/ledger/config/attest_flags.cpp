@@ -19,6 +19,16 @@ cli::Wrong set_metrics_address(AttestOptions& options, std::string_view value) {
     return std::nullopt;
 }
 
+/// Returns `value`, changed to reject an empty path, which would switch a check off unnoticed.
+cli::Value not_empty(cli::Value value) {
+    value.store = [store = std::move(value.store)](std::string_view text) {
+        return text.find_first_not_of(' ') == std::string_view::npos
+                   ? cli::Wrong("must not be empty; check whether a shell variable is unset")
+                   : store(text);
+    };
+    return value;
+}
+
 /// Appends rows to a flag table.
 struct AttestFlagTable {
     std::vector<cli::Flag>& out;
@@ -78,14 +88,15 @@ void add_verifier_flags(const AttestFlagTable& add, ToolOptions& tool) {
     using enum cli::ValueKind;
     AttestOptions& o = tool.attest;
     const std::vector<std::string_view> checkers = {"archive verify", "restore", "follow", "audit"};
-    add(checkers, "policy", {path, o.policy},
+    add(checkers, "policy", not_empty({path, o.policy}),
         "Policy file with the keys that you trust. The command fails unless the blocks match a "
         "checkpoint that satisfies it");
     add(checkers, "checkpoint", {path, o.checkpoint},
         "File or archive with the checkpoint for --policy (default: that of the archive or node "
         "that is read; 'otento audit' needs this flag)");
-    add(checkers, "since", {path, o.since},
-        "Checkpoint or proof file that you kept earlier. The blocks must contain its history");
+    add(checkers, "since", not_empty(each(path, o.since)),
+        "Checkpoint or proof file that you kept earlier. The blocks must contain its history. "
+        "Repeat the flag for several files");
     add(checkers, "max-age", {seconds, o.max_age_s},
         "Maximum age of the checkpoint's cosignatures; 0 accepts any age (default: 1h)");
     add(checkers, "save-checkpoint", {path, o.save_to},

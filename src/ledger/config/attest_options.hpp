@@ -25,7 +25,7 @@ struct AttestOptions {
     // archive verify, restore, follow, audit and verify
     std::string policy;  ///< Path of the verifier's policy; empty checks no checkpoint.
     std::string checkpoint;
-    std::string since;
+    std::vector<std::string> since;
     std::string save_to;
     std::optional<uint64_t> max_age_s;
     bool discard_attested = false;

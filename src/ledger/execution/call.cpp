@@ -216,7 +216,8 @@ Result<uint64_t, EstimateFailure> estimate_gas(const state::StateView& view, con
         return Err(exceeds(high));
     }
     if (most->status != evm::Status::success) {
-        return Err(EstimateFailure{.kind = EstimateFailure::failed, .status = most->status});
+        return Err(EstimateFailure{
+            .kind = EstimateFailure::failed, .status = most->status, .allowance = high});
     }
 
     // Bisection, with a guess first: most messages need their peak, a stipend, and what 63/64 hold

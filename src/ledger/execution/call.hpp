@@ -42,7 +42,7 @@ struct EstimateFailure {
     enum Kind : uint8_t {
         invalid,            ///< See tx_error.
         reverted,           ///< See output.
-        failed,             ///< See status.
+        failed,             ///< See status. The gas limit was `allowance`.
         exceeds_allowance,  ///< Out of gas even with `allowance`: "gas required exceeds allowance
                             ///< (N)".
     };

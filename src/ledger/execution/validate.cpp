@@ -35,7 +35,8 @@ std::string_view to_string(TxError error) noexcept {
         case TxError::floor_gas_too_low:
             return "insufficient gas for floor data gas cost";
         case TxError::gas_limit_too_high:
-            return "transaction gas limit too high (cap: 16777216, EIP-7825)";
+            return "transaction gas limit too high (cap: 16777216, EIP-7825); "
+                   "config.otento.transactionGasLimit of the genesis file sets another cap";
         case TxError::above_genesis_limit:
             return "transaction gas limit too high (cap: config.otento.transactionGasLimit of the "
                    "genesis)";

@@ -172,7 +172,8 @@ TEST_F(ValidateTest, gas_must_fit_transaction_block_and_cap) {
     tx.gas_limit = 20'999;
     EXPECT_EQ(check(), "intrinsic gas too low");
     tx.gas_limit = rules.tx_gas_max + 1;
-    EXPECT_EQ(check(), "transaction gas limit too high (cap: 16777216, EIP-7825)");
+    EXPECT_THAT(check(), ::testing::StartsWith("transaction gas limit too high (cap: 16777216, "
+                                               "EIP-7825); config.otento.transactionGasLimit"));
     rules.tx_gas_max = 20'000'000;
     EXPECT_EQ(check(), "ok");
     tx.gas_limit = 20'000'001;

@@ -143,6 +143,9 @@ struct ChainConfig {
             rule_set == RuleSet::classic && classic.switch_block && number >= *classic.switch_block;
         return switched ? RuleSet::otento : rule_set;
     }
+    /// Returns true if the chain began under GoQuorum's rules. Its clients were written for
+    /// GoQuorum, so JSON-RPC keeps that behaviour where geth's differs, also after the switch.
+    [[nodiscard]] bool serves_as_goquorum() const noexcept { return rule_set == RuleSet::classic; }
     /// Forks that count for one block.
     [[nodiscard]] const ForkSchedule& forks_at(uint64_t number) const noexcept {
         return rule_set_at(number) == rule_set ? forks : classic.switch_forks;

@@ -63,27 +63,12 @@ std::shared_ptr<const chain::ChainView> NodeBackend::view() const {
     return parts_.chain.view();
 }
 
-/// Empty while we are a member, or may be: a node whose log names nobody yet is on its way in.
 std::string NodeBackend::removed_reason() const {
-    const auto status = parts_.orderer.status();
-    if (!std::ranges::binary_search(status->configuration.removed, options_.raft_id)) {
-        return {};
-    }
-    return fmt::format(
-        "this node (raft ID {}) was removed from the cluster; it rejoins under a new ID once "
-        "raft_addPeer has been called on a member",
-        options_.raft_id);
+    return removal_reason(*parts_.orderer.status(), options_.raft_id);
 }
 
-/// As removed_reason(), also where only the others know of it: it happened while this node was
-/// away. One member alone may not have heard yet that we belong to them, so a leader's word counts
-/// more.
 std::string NodeBackend::outside_reason() const {
-    std::string removed = removed_reason();
-    if (removed.empty() && parts_.orderer.status()->leadership.leader == 0) {
-        return options_.non_member_notice();
-    }
-    return removed;
+    return exclusion_reason(*parts_.orderer.status(), options_.raft_id, options_.non_member_notice);
 }
 
 /// Returns why this node accepts no transactions, or an empty string. A node whose chain is not the

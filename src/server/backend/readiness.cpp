@@ -5,6 +5,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 namespace otento::backend {
 
 namespace {
@@ -90,6 +92,23 @@ std::optional<rpc::Readiness> find_ordering_problem(const ReadinessInputs& input
 }
 
 }  // namespace
+
+std::string removal_reason(const ordering::Status& status, uint64_t raft_id) {
+    if (!std::ranges::binary_search(status.configuration.removed, raft_id)) {
+        return {};
+    }
+    return fmt::format(
+        "this node (raft ID {}) was removed from the cluster; it rejoins under a new ID once "
+        "raft_addPeer has been called on a member",
+        raft_id);
+}
+
+std::string exclusion_reason(const ordering::Status& status, uint64_t raft_id,
+                             const std::function<std::string()>& peers_notice) {
+    std::string removed = removal_reason(status, raft_id);
+    // A single member may not know yet that this node has joined, so a leader counts more.
+    return removed.empty() && status.leadership.leader == 0 ? peers_notice() : removed;
+}
 
 rpc::Readiness assess_readiness(const ReadinessInputs& inputs) {
     if (inputs.stopping) {

@@ -5,6 +5,7 @@
 #include <cluster/ordering/orderer.hpp>
 #include <server/rpc/backend.hpp>
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -33,5 +34,14 @@ struct ReadinessInputs {
 /// Returns whether the member is ready, with the reason and its code from error_codes.hpp. If
 /// several reasons apply, the code is that of the most serious one.
 [[nodiscard]] rpc::Readiness assess_readiness(const ReadinessInputs& inputs);
+
+/// Returns a message if the node's own log records its removal from the cluster, and otherwise an
+/// empty string.
+[[nodiscard]] std::string removal_reason(const ordering::Status& status, uint64_t raft_id);
+
+/// Like removal_reason(), but also covers a removal while the node was down.
+/// @param peers_notice  Returns why other nodes do not accept this one as a member, or nothing.
+[[nodiscard]] std::string exclusion_reason(const ordering::Status& status, uint64_t raft_id,
+                                           const std::function<std::string()>& peers_notice);
 
 }  // namespace otento::backend

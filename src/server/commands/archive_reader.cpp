@@ -1,5 +1,6 @@
 #include <server/commands/archive_reader.hpp>
 
+#include <common/base/hex.hpp>
 #include <common/jsonrpc/response.hpp>
 
 #include <charconv>
@@ -56,6 +57,11 @@ Result<lifecycle::ArchivedGeneration, std::string> parse_archived_generation(
     for (const jsonrpc::Value member : jsonrpc::elements_of(root, "members")) {
         out.members.emplace_back(member.text());
     }
+    if (const auto genesis = fixed_from_hex<Hash::SIZE>(jsonrpc::text_of(root, "genesis"))) {
+        out.ledger = {.genesis = *genesis,
+                      .chain_id = jsonrpc::number_of<uint64_t>(root, "chainId")};
+        out.head = jsonrpc::number_of<uint64_t>(root, "number");
+    }
     return out;
 }
 
@@ -74,8 +80,12 @@ lifecycle::ReadArchivedGeneration archived_generation(const config::NodeOptions&
     }
     std::vector<std::string> words = archive_head_command(options);
     words.emplace_back("--json");
-    return [words = std::move(words)] {
-        return parse_archived_generation(run_sibling("otento-tools", words));
+    return [words = std::move(words), location = options.archive] {
+        auto out = parse_archived_generation(run_sibling("otento-tools", words));
+        if (out) {
+            out->location = location;
+        }
+        return out;
     };
 }
 

@@ -19,7 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* ACCOUNT_BALANCE = "1000000000000000000000000000";  // 10^9 ether, in wei.
-constexpr const char* GENESIS_GAS_LIMIT = "0xb2d05e00";                  // 3,000,000,000
+constexpr uint64_t GENESIS_GAS_LIMIT = 3'000'000'000;
 
 Result<void, std::string> write_file(const fs::path& path, const std::string& content,
                                      bool secret = false) {
@@ -63,12 +63,14 @@ std::string sample_genesis(uint64_t chain_id, std::span<const Address> accounts,
                   organisation, addresses);
     return fmt::format(
         "{{\n"
-        "  \"config\": {{ \"chainId\": {}, \"otento\": {{ \"freeGas\": true{} }} }},\n"
+        "  \"config\": {{ \"chainId\": {}, \"otento\": {{ \"freeGas\": true, "
+        "\"transactionGasLimit\": {}{} }} }},\n"
         "  \"difficulty\": \"0x0\",\n"
-        "  \"gasLimit\": \"{}\",\n"
+        "  \"gasLimit\": \"{:#x}\",\n"
         "  \"alloc\": {{{}}}\n"
         "}}\n",
-        chain_id, permissions, GENESIS_GAS_LIMIT, alloc.empty() ? "" : "\n" + alloc + "\n  ");
+        chain_id, GENESIS_GAS_LIMIT, permissions, GENESIS_GAS_LIMIT,
+        alloc.empty() ? "" : "\n" + alloc + "\n  ");
 }
 
 Result<void, std::string> write_devnet(const DevnetOptions& options) {

@@ -9,9 +9,33 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <filesystem>
 
 namespace otento::datadir {
+namespace {
+
+/// Warns of what a switch to Otento's rules after block `head` changes for existing applications.
+void warn_of_switch(const types::ChainConfig& config, uint64_t head) {
+    const uint64_t block = config.classic.switch_block.value_or(0);
+    if (config.rule_set != types::RuleSet::classic || block <= std::max<uint64_t>(head, 1)) {
+        return;
+    }
+    logger::warn("init",
+                 "from block {} on, contracts see block.timestamp in seconds instead of "
+                 "nanoseconds. A time lock, vesting plan or deadline that stored an earlier time "
+                 "will never end. The switch cannot be undone, so check your contracts before it",
+                 block);
+    if (config.classic.switch_forks.osaka_time && !config.tx_gas_max) {
+        logger::warn("init",
+                     "from block {} on, a transaction with a gas limit above 16,777,216 is "
+                     "rejected (EIP-7825). If applications set a larger fixed limit, set "
+                     "config.otento.transactionGasLimit to the block gas limit",
+                     block);
+    }
+}
+
+}  // namespace
 
 Result<std::string, std::string> init_datadir(const config::NodeOptions& options,
                                               const std::string& genesis_file, bool public_rules) {
@@ -54,6 +78,7 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     if (chain->head_number() == 0) {  // Later blocks may have added administrators.
         permission_genesis::warn_of_few_administrators(genesis->config);
     }
+    warn_of_switch(genesis->config, chain->head_number());
     TRY_VOID(keep_document(datadir, document));
     return to_hex0x(chain->genesis_hash());
 }

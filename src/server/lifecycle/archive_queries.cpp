@@ -4,6 +4,12 @@
 
 namespace otento::lifecycle {
 
+std::string ArchivedGeneration::foreign_problem(const types::LedgerIdentity& own) const {
+    const std::string problem =
+        ledger ? types::foreign_source_problem("the archive " + location, *ledger, own) : "";
+    return problem.empty() ? problem : problem + "; correct --archive";
+}
+
 std::string bootstrap_objection(const ArchiveHead& head, const std::string& archive) {
     if (!head) {
         return {};

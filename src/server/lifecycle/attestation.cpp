@@ -2,15 +2,15 @@
 
 namespace otento::lifecycle {
 
-std::string cosigning_obstacle(const runtime::LedgerHost& ledger,
-                               const GenerationWatch& generation) {
+std::string cosigning_obstacle(const runtime::LedgerHost& ledger, const GenerationWatch& generation,
+                               std::string exclusion) {
     if (const auto status = ledger.status(); status->state == consensus::LedgerState::halted) {
         return "it has halted: " + status->reason;
     }
     if (generation.is_superseded()) {
         return std::string(SUPERSEDED_MESSAGE);
     }
-    return {};
+    return exclusion;
 }
 
 sync::HeadCosignature cosign_head(attestor::Attestor& member, const chain::ChainView& view,

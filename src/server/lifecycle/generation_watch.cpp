@@ -43,6 +43,9 @@ Result<void, std::string> GenerationWatch::start(const PeerSettings& settings,
                parts_.clock.monotonic_ns() < started_ns_ + FIRST_CHECK_TIMEOUT_NS) {
             std::this_thread::sleep_for(std::chrono::milliseconds(2));
         }
+        if (const auto problem = foreign_archive_.get()) {
+            return Err(*problem);
+        }
     }
     return {};
 }
@@ -72,6 +75,11 @@ void GenerationWatch::on_discovery(const sync::Discovery& found) {
 /// Takes this node out of service if the archive shows that the cluster was recovered or restored
 /// without it.
 void GenerationWatch::on_archive(const ArchivedGeneration& archived) {
+    if (std::string problem = archived.foreign_problem(parts_.ledger); !problem.empty()) {
+        logger::error("node", "{}", problem);
+        foreign_archive_.set(std::make_shared<const std::string>(std::move(problem)));
+        return;
+    }
     const raft::Configuration own = parts_.orderer.status()->configuration;
     // A new member knows its generation only when its log has reached its own entry.
     if (own.find(parts_.raft_id) != nullptr && archived.generation > own.epoch &&
@@ -86,6 +94,8 @@ void GenerationWatch::supersede(uint64_t generation) {
         return;
     }
     leave_consensus();
+    logger::warn("raft", "generation {} of the cluster has replaced this node's; {} records this",
+                 generation, parts_.log_directory + "/superseded");
     if (const auto marked = sync::mark_superseded(parts_.log_directory, generation); !marked) {
         logger::error("raft",
                       "cannot record that the cluster was restored without this node ({}): remove "

@@ -38,6 +38,7 @@ class GenerationWatch {
         std::string log_directory;
         uint64_t raft_id = 0;
         crypto::PublicKey public_key;
+        types::LedgerIdentity ledger;
         /// Called from any thread when this node learns that it was removed from the cluster, or
         /// that the cluster was recovered or restored without it.
         std::function<void()> on_excluded;
@@ -47,7 +48,8 @@ class GenerationWatch {
 
     /// Starts polling other nodes and the archive to learn whether the cluster was recovered or
     /// restored without this node, unless that is already recorded on disk. Waits up to five
-    /// seconds for the first read of the archive. Used only with Raft.
+    /// seconds for the first read of the archive, and fails if it is another ledger's. Used only
+    /// with Raft.
     /// @param listed        The nodes of static-nodes.json.
     /// @param read_archive  Null if the node has no archive.
     [[nodiscard]] Result<void, std::string> start(const PeerSettings& settings,
@@ -86,6 +88,8 @@ class GenerationWatch {
     std::atomic<bool> superseded_ = false;
     std::atomic<uint64_t> successor_ = 0;
     Published<std::vector<p2p::Endpoint>> discovered_;
+    Published<std::string>
+        foreign_archive_;  ///< Why the archive is not this ledger's; null if it is.
     uint64_t started_ns_ = 0;
     std::unique_ptr<sync::MemberDiscovery> discovery_;
     /// Polls the block archive for a recovery or restore of the cluster; null if the node has no

@@ -16,10 +16,15 @@ p2p::News StatusExchange::own_status() {
     const auto view = parts_.chain.view();
     agreement_.compare(own_chain(), *parts_.orderer.status(),
                        parts_.clock.monotonic_ns() / NS_PER_MS);
+    const uint64_t awaited =
+        parts_.confirmations.awaited(view->head_number(), [&](uint64_t number) {
+            const auto header = view->header(number);
+            return header && *header && (*header)->transactions_root != types::EMPTY_TRIE_ROOT;
+        });
     const rpc::Confirmations::Activity activity = parts_.confirmations.activity();
     const p2p::News status{
         .missing_blocks = chain::missing_blocks(*view),
-        .awaited_block = parts_.confirmations.awaited(view->head_number()),
+        .awaited_block = awaited,
         .blocks = view->head_number() + 1,
         .head = view->head()->hash,
         .applied_index = view->applied_index(),

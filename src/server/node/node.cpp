@@ -13,6 +13,7 @@
 #include <server/backend/backend.hpp>
 #include <server/backend/joining_backend.hpp>
 #include <server/backend/open_files.hpp>
+#include <server/backend/readiness.hpp>
 #include <server/backend/rpc_listeners.hpp>
 #include <server/datadir/unlock.hpp>
 #include <server/etcd_orderer/connection.hpp>
@@ -142,6 +143,9 @@ struct Node::Components {
     void close_chain();
     [[nodiscard]] rpc::NodeInfo own_info() const;
     [[nodiscard]] chain::Chain& chain() const { return *loaded.chain; }
+    [[nodiscard]] types::LedgerIdentity ledger_identity() const {
+        return {.genesis = chain().genesis_hash(), .chain_id = chain().config().chain_id};
+    }
 };
 
 // --- Start
@@ -219,7 +223,14 @@ void Node::Components::start_attestor(bool is_member) {
             .node_key = keys.secret_key,
             .raft_id = is_member ? identity.raft_id : 0,
             .tree_path = datadir.block_tree(),
-            .obstacle = [this] { return lifecycle::cosigning_obstacle(*ledger, *generation); }},
+            .obstacle =
+                [this] {
+                    const auto peers_notice = [this] { return cluster_join->non_member_notice(); };
+                    return lifecycle::cosigning_obstacle(
+                        *ledger, *generation,
+                        backend::exclusion_reason(*orderer->status(), identity.raft_id,
+                                                  peers_notice));
+                }},
         clock);
     block_tree = std::make_unique<runtime::BlockTreeHost>(chain(), attestation->tree());
 }
@@ -354,16 +365,18 @@ StartResult Node::Components::open_etcd() {
         }
     };
     hooks.head = [this] { return chain().head_number(); };
-    if (archive_head) {
+    if (archived_generation) {
         hooks.query_archive = [this](std::function<void(std::optional<uint64_t>)> done) {
             const bool queued = maintenance.run([this, done] {
-                const auto archived = archive_head();
-                if (!archived) {
+                const auto archived = archived_generation();
+                const std::string problem =
+                    archived ? archived->foreign_problem(ledger_identity()) : archived.error();
+                if (!problem.empty()) {
                     logger::warn("order",
                                  "cannot read the archive, so the log in etcd is not compacted: {}",
-                                 archived.error());
+                                 problem);
                 }
-                done(archived.value_or(std::nullopt));
+                done(problem.empty() ? archived->head : std::nullopt);
             });
             if (!queued) {
                 done(std::nullopt);
@@ -419,8 +432,9 @@ void Node::Components::create_lifecycle() {
     health_monitor = std::make_unique<HealthMonitor>(
         HealthMonitor::Parts{chain(), *ledger, agreed_clock, *status_exchange, run_state});
     const auto on_excluded = [this] { removal->start_rejoining(); };
-    generation = std::make_unique<GenerationWatch>(GenerationWatch::Parts{
-        *orderer, clock, log_directory, identity.raft_id, keys.public_key, on_excluded});
+    generation = std::make_unique<GenerationWatch>(
+        GenerationWatch::Parts{*orderer, clock, log_directory, identity.raft_id, keys.public_key,
+                               ledger_identity(), on_excluded});
     removal = std::make_unique<MemberRemoval>(MemberRemoval::Parts{
         *orderer, *ledger, *relay, *peer_settings, *cluster_join, *generation, maintenance});
     const auto find_sources = [this] {

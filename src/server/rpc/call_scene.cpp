@@ -1,5 +1,7 @@
 #include <server/rpc/call_scene.hpp>
 
+#include <ledger/tracing/step_text.hpp>
+#include <server/rpc/errors.hpp>
 #include <server/rpc/overrides.hpp>
 
 #include <fmt/core.h>
@@ -147,11 +149,32 @@ Result<execution::CallRequest, Error> make_request(CallObject call, const execut
     return out;
 }
 
+std::string describe_failure(const CallScene& scene, const execution::CallRequest& request,
+                             evm::Status status) {
+    struct LastFault final : evm::Tracer {
+        uint8_t op = 0;
+        void on_fault(const evm::TraceStep& step, evm::Status /*status*/) override { op = step.op; }
+    } fault;
+    // The interpreter does not keep the opcode, so a second run finds it.
+    if (status == evm::Status::undefined_instruction &&
+        scene.run([&](const state::StateView& state) {
+            return execution::call(state, scene.rules, scene.block, request, &fault).has_value();
+        })) {
+        return "invalid opcode: " + tracing::opcode_text(fault.op);
+    }
+    return std::string(execution::failure_text(status));
+}
+
 Result<uint64_t, Error> estimate_gas(const CallScene& scene, const execution::CallRequest& request,
                                      uint64_t gas_max) {
     TRY(const auto gas, scene.run([&](const state::StateView& state) {
         return execution::estimate_gas(state, scene.rules, scene.block, request, gas_max);
     }));
+    if (!gas && gas.error().kind == execution::EstimateFailure::failed) {
+        execution::CallRequest failed = request;
+        failed.tx.gas_limit = gas.error().allowance;
+        return Err(server_error(describe_failure(scene, failed, gas.error().status)));
+    }
     if (!gas) {
         return Err(estimate_failed(gas.error()));
     }

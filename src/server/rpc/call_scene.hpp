@@ -66,4 +66,10 @@ struct CallScene {
 /// Gas that a message may spend: what it asks for, or much, and the cap at most.
 [[nodiscard]] uint64_t call_gas(const Context& context, std::optional<uint64_t> wanted);
 
+/// Returns geth's message for a call that ended with `status`. It names an opcode that the rules
+/// of the block lack, such as the PUSH0 of current compilers.
+[[nodiscard]] std::string describe_failure(const CallScene& scene,
+                                           const execution::CallRequest& request,
+                                           evm::Status status);
+
 }  // namespace otento::rpc

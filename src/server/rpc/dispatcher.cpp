@@ -84,6 +84,16 @@ Error crashed(std::string_view method, const char* what) {
             .message = fmt::format("method handler crashed (incident {})", id)};
 }
 
+/// Reads the requests of a body. GoQuorum does not look at their member "jsonrpc".
+jsonrpc::Message read_requests(jsonrpc::Value root, const Options& options,
+                               const Backend& backend) {
+    jsonrpc::Message out = jsonrpc::read_message(root, options.batch_items_max);
+    if (out.has_wrong_version && backend.view()->config().serves_as_goquorum()) {
+        out = jsonrpc::read_message(root, options.batch_items_max, jsonrpc::VersionRule::ignored);
+    }
+    return out;
+}
+
 }  // namespace
 
 /// One body being answered. Owned by whoever is at work on it: the driver, an executor's task, or
@@ -95,7 +105,7 @@ class Run : public std::enable_shared_from_this<Run> {
         : dispatcher_(dispatcher),
           caller_(std::move(caller)),
           document_(std::move(document)),
-          message_(jsonrpc::read_message(document_.root(), dispatcher.options_.batch_items_max)),
+          message_(read_requests(document_.root(), dispatcher.options_, dispatcher.backend_)),
           respond_(std::move(respond)),
           may_stream_(may_stream && !message_.batch),
           answers_(message_.requests.size()) {

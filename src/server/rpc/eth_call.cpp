@@ -35,7 +35,7 @@ Answer eth_call(Context& context, const Params& params, Writer& out) {
         return Err(execution_reverted(result.output));
     }
     if (result.status != evm::Status::success) {
-        return Err(server_error(std::string(failure_text(result.status))));
+        return Err(server_error(describe_failure(*scene, request, result.status)));
     }
     out.data(result.output);
     return {};
@@ -103,7 +103,7 @@ Answer eth_create_access_list(Context& context, const Params& params, Writer& ou
     out.key("accessList");
     jsonrpc::write_access_list(out, request.tx.access_list);
     if (result.status != evm::Status::success) {
-        out.key("error").string(failure_text(result.status));
+        out.key("error").string(describe_failure(*scene, request, result.status));
     }
     out.member("gasUsed", result.gas_used);
     out.end_object();

@@ -134,7 +134,7 @@ Answer eth_get_transaction_receipt(Context& context, const Params& params, Write
     if (!mined) {
         // ethers.js looks again when it hears of the next block. If it has begun to listen just
         // behind the one with the transaction, another one must come.
-        context.confirmations.on_receipt_request(context.view->head_number() + 1);
+        context.confirmations.on_receipt_missing(context.view->head_number());
         out.null();
         return {};
     }

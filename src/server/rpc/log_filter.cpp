@@ -25,6 +25,10 @@ Result<uint64_t, Error> bound(const Context& context, const std::optional<BlockP
         return Err(invalid_params("pending logs are not supported"));
     }
     TRY(const auto number, block_number(*context.view, which));
+    if (!number && which.tag == BlockParam::Tag::number &&
+        context.view->config().serves_as_goquorum()) {
+        return which.number;
+    }
     if (!number) {
         return Err(invalid_params("block range extends beyond current head block"));
     }
@@ -65,7 +69,9 @@ Result<BlockRange, Error> range_of(const Context& context, const LogFilter& filt
     BlockRange out;
     TRY(out.from, bound(context, filter.from));
     TRY(out.to, bound(context, filter.to));
-    if (out.from > out.to) {
+    if (context.view->config().serves_as_goquorum()) {
+        out.to = std::min(out.to, context.view->head_number());  // The range may become empty.
+    } else if (out.from > out.to) {
         return Err(invalid_params("invalid block range params"));
     }
     return out;

@@ -3,6 +3,7 @@
 #include <common/base/clock.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <ledger/types/ledger_identity.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/genesis_document.hpp>
@@ -157,6 +158,10 @@ const Status& Archiver::step() {
     if (!writer_) {
         return open();
     }
+    if (options_.once && !until_) {
+        until_doubt_ = sources_.select_newest();
+        source_verified_ = false;
+    }
     if ((generation_due_ || !source_verified_) && !check_generation()) {
         // Blocks that were fetched before the cluster failed may be the last copy.
         const bool last_copy =
@@ -221,7 +226,17 @@ const Status& Archiver::finish() {
     if (const auto written = writer_->write_manifest(); !written) {
         return fail(written.error());
     }
-    return set_state(State::done);
+    return complete();
+}
+
+const Status& Archiver::complete() {
+    if (until_doubt_.empty()) {
+        return set_state(State::done);
+    }
+    return set_state(State::failed, ARCHIVE_SOURCE_NOT_CURRENT,
+                     fmt::format("the archive has the blocks of its source, but the ledger may "
+                                 "have later ones: {}",
+                                 until_doubt_));
 }
 
 const Status& Archiver::open() {
@@ -292,12 +307,11 @@ std::optional<std::string> Archiver::compare_with_source() {
     if (!first) {
         return handle_source_failure(first.error()).text;
     }
-    if (!*first || (*first)->hash != genesis_) {
+    const std::string foreign = types::foreign_source_problem(
+        source.endpoint(), {.genesis = *first ? (*first)->hash : Hash{}}, {.genesis = genesis_});
+    if (!foreign.empty()) {
         return set_state(State::failed, archive::ARCHIVE_WRONG_CHAIN,
-                         fmt::format("{} has another genesis block ({}) than the archive ({}); "
-                                     "check --from and --to",
-                                     source.endpoint(), *first ? to_hex0x((*first)->hash) : "none",
-                                     to_hex0x(genesis_)))
+                         foreign + "; check --from and --to")
             .text;
     }
     if (auto problem = compare_across_gap()) {
@@ -383,6 +397,10 @@ const Status& Archiver::await_block(uint64_t next, uint32_t wait_ms) {
         return handle_source_failure(head.error());
     }
     set_head(*head);
+    if (*head < next && !options_.once && !source_excluded_.empty() &&
+        writer_->pending_blocks() == 0) {
+        return reject_source(ARCHIVE_SOURCE_NOT_CURRENT, source_excluded_);
+    }
     // A source without otento_awaitBlock seems to be at `next - 1` whenever it lacks `next`.
     const bool shorter = *head + 1 < next || (*head < next && status_.ahead != 0);
     if (*head + 1 != next) {
@@ -493,7 +511,7 @@ const Status& Archiver::stand_by() {
     }
     set_head(*head);
     if (*head < next) {
-        return set_state(options_.once ? State::done : State::standby);
+        return options_.once ? complete() : set_state(State::standby);
     }
     // The source has a new block. Give the active archiver time to write it.
     if (!options_.pause(TAKEOVER_DELAY_MS)) {

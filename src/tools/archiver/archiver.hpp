@@ -140,6 +140,8 @@ class Archiver {
     [[nodiscard]] std::optional<std::string> add_block(const follow::SourceBlock& block,
                                                        uint64_t number);
     const Status& stand_by();
+    /// Reports that the work is done, unless the source of a single run was not current.
+    const Status& complete();
 
     [[nodiscard]] uint64_t next_number() const noexcept {
         return writer_->tip() ? writer_->tip()->number + 1 : 0;
@@ -191,6 +193,11 @@ class Archiver {
     uint64_t flushed_ns_ = 0;
     uint64_t members_refreshed_ns_ = 0;
     std::optional<uint64_t> until_;  ///< With ArchiverOptions::once, the last block to copy.
+    /// With ArchiverOptions::once, why the ledger may have blocks after `until_`; empty if the
+    /// source was ready.
+    std::string until_doubt_;
+    /// Why the source will not receive the cluster's new blocks; empty if it may.
+    std::string source_excluded_;
     /// A block number that a source node reported as its head and that is not archived yet, with
     /// the monotonic time of the first report. Used to measure the archiving delay.
     struct PendingHead {

@@ -214,6 +214,35 @@ TEST_F(ArchiverTest, switches_source_when_one_is_down_or_lags) {
     EXPECT_EQ(problem(), "");
 }
 
+TEST_F(ArchiverTest, a_single_run_copies_up_to_the_highest_head_of_its_sources) {
+    two.head = 400;
+    Archiver archiver = open({&one, &two}, true);
+    EXPECT_EQ(run(archiver, UINT64_MAX).state, State::done);
+    EXPECT_EQ(archiver.status().number, 400U);
+}
+
+TEST_F(ArchiverTest, a_single_run_keeps_the_blocks_but_fails_if_no_source_is_ready) {
+    one.unready = "NOT_A_MEMBER";
+    two.unready = "NO_LEADER";
+    two.head = 400;
+    Archiver archiver = open({&one, &two}, true);
+    const Status& status = run(archiver, UINT64_MAX);
+    EXPECT_EQ(status.state, State::failed);
+    EXPECT_EQ(status.code, ARCHIVE_SOURCE_NOT_CURRENT);
+    EXPECT_EQ(status.number, 400U);
+    EXPECT_EQ(problem(), "");
+}
+
+TEST_F(ArchiverTest, does_not_report_that_it_follows_a_removed_node) {
+    one.unready = "NOT_A_MEMBER";
+    Archiver archiver = open({&one});
+    run(archiver, 300);
+    EXPECT_EQ(settle(archiver).state, State::unreachable);
+    EXPECT_EQ(archiver.status().code, ARCHIVE_SOURCE_NOT_CURRENT);
+    one.unready.clear();
+    EXPECT_EQ(settle(archiver).state, State::following);
+}
+
 TEST_F(ArchiverTest, polls_a_source_without_the_otento_module) {
     one.otento = false;
     Archiver without_genesis = open({&one}, true);

@@ -11,6 +11,13 @@ inline constexpr ErrorCode ARCHIVE_SOURCE_OUTDATED{
     "a restore or recovery.",
     "Set --from to nodes of the cluster that was created by the latest restore or recovery."};
 
+inline constexpr ErrorCode ARCHIVE_SOURCE_NOT_CURRENT{
+    "ARCHIVE_SOURCE_NOT_CURRENT",
+    "No node in --from is known to follow the cluster, so the ledger may have later blocks than "
+    "the "
+    "archive. The blocks that the node has were archived.",
+    "Set --from to current members that are ready, and run the command again."};
+
 inline constexpr ErrorCode ARCHIVE_DIVERGED{
     "ARCHIVE_DIVERGED",
     "The source node has other blocks than the archive, or lacks the archived blocks that come "

@@ -3,6 +3,8 @@
 #include <common/base/clock.hpp>
 #include <common/base/logger.hpp>
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 namespace otento::archiver {
@@ -19,6 +21,8 @@ constexpr uint32_t POLL_MS = 250;
 /// How long the node that supplies blocks may lack a block that another node has, before the
 /// archiver switches to the other node.
 constexpr uint32_t LAG_GRACE_MS = 1'000;
+/// How long select_newest() waits for a ready source, for example during an election.
+constexpr uint64_t READY_TIMEOUT_NS = 5 * NS_PER_SECOND;
 
 }  // namespace
 
@@ -49,6 +53,35 @@ bool Sources::fail_over() {
     const auto first = std::ranges::min_element(all_, {}, &Entry::backoff_until_ns);
     at_ = static_cast<size_t>(first - all_.begin());
     return false;
+}
+
+std::string Sources::select_newest() {
+    const uint64_t deadline_ns = clock_.monotonic_ns() + READY_TIMEOUT_NS;
+    for (;;) {
+        std::optional<std::pair<bool, uint64_t>> best;  // Whether it is ready, and its head.
+        std::string unready;
+        for (size_t i = 0; i < all_.size(); ++i) {
+            if (i != at_ && is_backing_off(i)) {
+                continue;
+            }
+            follow::Source& source = *all_[i].source;
+            const auto identity = source.identity();
+            const auto head = identity ? source.head_number() : Err(identity.error());
+            if (!head) {
+                note_failure(all_[i]);
+            } else if (const std::pair rank(identity->unready.empty(), *head); rank > best) {
+                best = rank;
+                unready = identity->unready;
+                at_ = i;
+            }
+        }
+        if (!best) {
+            return fmt::format("{} does not respond", current().endpoint());
+        }
+        if (unready.empty() || clock_.monotonic_ns() >= deadline_ns || !pause_(POLL_MS)) {
+            return unready;
+        }
+    }
 }
 
 Result<uint64_t, SourceFailure> Sources::await_head(uint64_t number, uint32_t wait_ms) {

@@ -38,6 +38,10 @@ class Sources {
     /// off. If there is none, selects the source whose backoff ends first and returns false.
     [[nodiscard]] bool fail_over();
 
+    /// Switches to the ready source with the highest head. If no source becomes ready within a few
+    /// seconds, switches to the one with the highest head and returns why that is not ready.
+    [[nodiscard]] std::string select_newest();
+
     /// Waits up to `wait_ms` for the current source to have block `number`, and returns the
     /// source's head number.
     [[nodiscard]] Result<uint64_t, follow::SourceFailure> await_head(uint64_t number,

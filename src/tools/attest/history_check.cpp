@@ -18,7 +18,7 @@ ToolResult<proof::Attestation> accept_published(const Requirements& requirements
                         "--checkpoint names one that is stored elsewhere",
                         source));
     }
-    TRY(proof::Attestation out, proof::accept_checkpoint(requirements.policy, *note));
+    TRY(proof::Attestation out, proof::accept_checkpoint(requirements.policy, *note, now_s));
     if (out.checkpoint.tree.size == 0) {
         return tool_failure(ATTEST_CHECKPOINT_MISSING,
                             fmt::format("the checkpoint of {} covers no block", source));
@@ -48,10 +48,14 @@ void HistoryCheck::compare() {
                                     size() - 1, subject_, name)};
         }
     };
-    if (since_) {
-        compare_with(*since_, "the checkpoint in --since");
+    for (const tlog::TreeHead& kept : since_) {
+        compare_with(kept, "the checkpoint in --since");
     }
     compare_with(attested_, "the attested checkpoint");
+}
+
+uint64_t HistoryCheck::kept_size() const noexcept {
+    return since_.empty() ? 0 : std::ranges::max(since_, {}, &tlog::TreeHead::size).size;
 }
 
 ToolResult<void> HistoryCheck::check_so_far() const {
@@ -63,7 +67,7 @@ ToolResult<void> HistoryCheck::check_so_far() const {
 
 ToolResult<void> HistoryCheck::finish() const {
     TRY_VOID(check_so_far());
-    const uint64_t since_size = since_ ? since_->size : 0;
+    const uint64_t since_size = kept_size();
     if (const uint64_t needed = std::max(attested_.size, since_size); size() < needed) {
         return tool_failure(
             ATTEST_HISTORY_TRUNCATED,

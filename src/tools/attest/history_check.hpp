@@ -1,5 +1,5 @@
-// Checks a sequence of block hashes against an attested checkpoint, and against a checkpoint that
-// the auditor kept.
+// Checks a sequence of block hashes against an attested checkpoint, and against the checkpoints
+// that the auditor kept.
 #pragma once
 
 #include <tools/proof/attestation.hpp>
@@ -9,9 +9,9 @@ namespace otento::attest {
 /// What an auditor demands of a history.
 struct Requirements {
     tlog::Policy policy;
-    /// A checkpoint that the auditor kept, which the history must contain. Its signatures and its
-    /// origin do not matter, so it still applies after the policy has changed.
-    std::optional<tlog::TreeHead> since = {};
+    /// Checkpoints that the auditor kept, which the history must contain. Their signatures and
+    /// origins do not matter, so they still apply after the policy has changed.
+    std::vector<tlog::TreeHead> since = {};
     uint64_t max_age_s = 0;  ///< Maximum age of the checkpoint; 0 allows any age.
 };
 
@@ -25,8 +25,8 @@ struct Requirements {
 class HistoryCheck {
   public:
     /// @param subject  Names the blocks in errors, such as "the archive /srv/archive".
-    HistoryCheck(std::string subject, const std::optional<tlog::TreeHead>& since)
-        : subject_(std::move(subject)), since_(since) {}
+    HistoryCheck(std::string subject, std::vector<tlog::TreeHead> since)
+        : subject_(std::move(subject)), since_(std::move(since)) {}
 
     /// Sets the attested tree that the blocks must form. Its size must be at least size().
     void expect(const tlog::TreeHead& attested);
@@ -35,9 +35,11 @@ class HistoryCheck {
 
     /// Fails if the blocks so far contradict a checkpoint.
     [[nodiscard]] ToolResult<void> check_so_far() const;
-    /// Fails unless the blocks match both checkpoints and reach their sizes.
+    /// Fails unless the blocks match all checkpoints and reach their sizes.
     [[nodiscard]] ToolResult<void> finish() const;
 
+    /// Returns the size of the largest checkpoint that the auditor kept, or 0.
+    [[nodiscard]] uint64_t kept_size() const noexcept;
     [[nodiscard]] uint64_t size() const noexcept { return tree_.size(); }
     [[nodiscard]] tlog::TreeHead head() const { return tree_.head(); }
 
@@ -45,7 +47,7 @@ class HistoryCheck {
     void compare();
 
     std::string subject_;
-    std::optional<tlog::TreeHead> since_;
+    std::vector<tlog::TreeHead> since_;
     tlog::TreeHead attested_;
     tlog::RootBuilder tree_;
     std::optional<ToolError> mismatch_;

@@ -15,7 +15,7 @@ class HistoryCheckTest : public ::testing::Test, public testing::Parties {
   protected:
     /// Checks the first `count` blocks of `chain` against the checkpoint of 10 original blocks.
     std::string_view check(const std::vector<Bytes>& chain, size_t count,
-                           const std::optional<tlog::TreeHead>& since = {}) {
+                           const std::vector<tlog::TreeHead>& since = {}) {
         HistoryCheck history("the test chain", since);
         history.expect(testing::head_of(testing::tree_of(blocks), 10));
         for (size_t i = 0; i < count; ++i) {
@@ -43,11 +43,29 @@ TEST_F(HistoryCheckTest, detects_changed_and_missing_blocks) {
 
 TEST_F(HistoryCheckTest, demands_the_history_of_the_kept_checkpoint) {
     const tlog::MemoryTree other = testing::tree_of(forked);
-    EXPECT_EQ(check(blocks, 20, testing::head_of(other, 5)), "");
-    EXPECT_EQ(check(blocks, 20, testing::head_of(other, 6)), "ATTEST_HISTORY_REWRITTEN");
-    EXPECT_EQ(check(blocks, 20, testing::head_of(other, 15)), "ATTEST_HISTORY_REWRITTEN");
-    EXPECT_EQ(check(blocks, 12, testing::head_of(testing::tree_of(blocks), 15)),
+    EXPECT_EQ(check(blocks, 20, {testing::head_of(other, 5)}), "");
+    EXPECT_EQ(check(blocks, 20, {testing::head_of(other, 6)}), "ATTEST_HISTORY_REWRITTEN");
+    EXPECT_EQ(check(blocks, 20, {testing::head_of(other, 15)}), "ATTEST_HISTORY_REWRITTEN");
+    EXPECT_EQ(check(blocks, 12, {testing::head_of(testing::tree_of(blocks), 15)}),
               "ATTEST_HISTORY_TRUNCATED");
+}
+
+TEST_F(HistoryCheckTest, checks_every_kept_checkpoint) {
+    const tlog::TreeHead early = testing::head_of(testing::tree_of(blocks), 3);
+    const tlog::TreeHead late = testing::head_of(testing::tree_of(blocks), 15);
+    const tlog::TreeHead wrong = testing::head_of(testing::tree_of(forked), 7);
+    EXPECT_EQ(check(blocks, 20, {late, early}), "");
+    EXPECT_EQ(check(blocks, 12, {late, early}), "ATTEST_HISTORY_TRUNCATED");
+    EXPECT_EQ(check(blocks, 20, {late, wrong, early}), "ATTEST_HISTORY_REWRITTEN");
+}
+
+TEST_F(HistoryCheckTest, a_cosignature_from_the_future_does_not_make_a_checkpoint_fresh) {
+    const Requirements requirements{.policy = policy(1), .max_age_s = 60};
+    EXPECT_TRUE(accept_published(requirements, note(blocks, 10, NOW_S + 300), "test", NOW_S));
+    const std::string future = note(blocks, 10, NOW_S + 301);
+    EXPECT_EQ(accept_published(requirements, future, "test", NOW_S).error().code,
+              proof::ATTEST_CHECKPOINT_STALE);
+    EXPECT_TRUE(accept_published({.policy = policy(1)}, future, "test", NOW_S)) << "any age";
 }
 
 TEST_F(HistoryCheckTest, a_fresh_member_cosignature_does_not_refresh_the_witness) {

@@ -20,10 +20,13 @@ ToolResult<void> LiveCheck::offer(const std::optional<std::string>& note, std::s
     if (!newest_) {
         TRY(newest_, accept_published(requirements_, note, source, now_s));
     } else if (note && *note != newest_->note) {
-        TRY(proof::Attestation next, proof::accept_checkpoint(requirements_.policy, *note));
+        TRY(proof::Attestation next, proof::accept_checkpoint(requirements_.policy, *note, now_s));
         // A node behind a load balancer may still have an earlier checkpoint.
-        if (std::pair(next.checkpoint.tree.size, next.time_s) >=
-            std::pair(newest_->checkpoint.tree.size, newest_->time_s)) {
+        const auto rank = [now_s](const proof::Attestation& one) {
+            return std::tuple(one.checkpoint.tree.size,
+                              proof::check_not_future(one, now_s).has_value(), one.time_s);
+        };
+        if (rank(next) >= rank(*newest_)) {
             newest_ = std::move(next);
         }
     }
@@ -31,7 +34,7 @@ ToolResult<void> LiveCheck::offer(const std::optional<std::string>& note, std::s
 }
 
 ToolResult<void> LiveCheck::advance(uint64_t head) {
-    const uint64_t since_size = requirements_.since ? requirements_.since->size : 0;
+    const uint64_t since_size = history_.kept_size();
     for (;;) {
         if (!pending_ && newest_ && newest_->checkpoint.tree.size >= history_.size() &&
             (!confirmed_ || confirmed_->note != newest_->note)) {
@@ -54,7 +57,7 @@ ToolResult<void> LiveCheck::advance(uint64_t head) {
 }
 
 bool LiveCheck::is_behind() const noexcept {
-    return pending_ || (requirements_.since && history_.size() < requirements_.since->size);
+    return pending_ || history_.size() < history_.kept_size();
 }
 
 ToolResult<void> LiveCheck::finish(uint64_t head) {
@@ -65,25 +68,28 @@ ToolResult<void> LiveCheck::finish(uint64_t head) {
 ToolResult<void> LiveCheck::finish_early(uint64_t head, const Prover& prove) {
     TRY_VOID(advance(head));
     const tlog::TreeHead copy = history_.head();
-    for (const auto& larger : {pending_ ? std::optional(pending_->checkpoint.tree) : std::nullopt,
-                               requirements_.since}) {
-        if (!larger || larger->size <= copy.size) {
+    std::vector<tlog::TreeHead> expected = requirements_.since;
+    if (pending_) {
+        expected.insert(expected.begin(), pending_->checkpoint.tree);
+    }
+    for (const tlog::TreeHead& larger : expected) {
+        if (larger.size <= copy.size) {
             continue;
         }
-        const auto path = prove(copy.size, larger->size);
+        const auto path = prove(copy.size, larger.size);
         if (!path) {
             return tool_failure(
                 ATTEST_HISTORY_TRUNCATED,
                 fmt::format(
                     "the source cannot show that the checkpoint of {} blocks extends {}: {}",
-                    larger->size, subject_, path.error().text));
+                    larger.size, subject_, path.error().text));
         }
-        if (!tlog::verify_consistency(copy, *path, *larger)) {
+        if (!tlog::verify_consistency(copy, *path, larger)) {
             return tool_failure(
                 ATTEST_HISTORY_REWRITTEN,
                 fmt::format("the checkpoint of {} blocks does not extend blocks 0 to {} of {}: the "
                             "history was rewritten",
-                            larger->size, head, subject_));
+                            larger.size, head, subject_));
         }
     }
     if (pending_) {

@@ -87,6 +87,14 @@ ToolResult<MemberCosignature> NodeClient::cosign(const std::string& origin, uint
     return MemberCosignature{.checkpoint = *checkpoint, .signature = lines->front()};
 }
 
+std::optional<uint64_t> NodeClient::halted_at() {
+    const auto status = call("otento_status", "");
+    if (!status || text_of(*status, "code") != "HALTED") {
+        return std::nullopt;
+    }
+    return jsonrpc::number_of<uint64_t>(*status, "number") + 1;
+}
+
 ToolResult<void> NodeClient::publish(const std::string& note) {
     TRY_VOID(call("otento_publishCheckpoint", json_string(note)));
     return {};

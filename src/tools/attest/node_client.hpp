@@ -36,6 +36,9 @@ class NodeClient {
     [[nodiscard]] ToolResult<NodeAttestation> attestation(const std::string& origin = {});
     /// Asks the member to cosign its own first `size` blocks.
     [[nodiscard]] ToolResult<MemberCosignature> cosign(const std::string& origin, uint64_t size);
+    /// Returns the number of the block at which the node has halted, or nothing if it has not
+    /// halted or does not say.
+    [[nodiscard]] std::optional<uint64_t> halted_at();
     /// Gives the node an attested checkpoint, from which it then makes proofs.
     [[nodiscard]] ToolResult<void> publish(const std::string& note);
     [[nodiscard]] ToolResult<tlog::Path> inclusion(uint64_t number, uint64_t size);

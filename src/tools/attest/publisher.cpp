@@ -36,7 +36,15 @@ ToolError conflict_or(const std::vector<CosignerStatus>& cosigners, ToolError ot
 /// Returns the member's cosignature on `checkpoint`.
 ToolResult<tlog::Signature> request_cosignature(NodeClient& node,
                                                 const tlog::Checkpoint& checkpoint) {
-    TRY(MemberCosignature response, node.cosign(checkpoint.origin, checkpoint.tree.size));
+    auto cosigned = node.cosign(checkpoint.origin, checkpoint.tree.size);
+    if (!cosigned && node.rejection() == "COSIGNING_REFUSED") {
+        if (const auto block = node.halted_at(); block && *block < checkpoint.tree.size) {
+            return tool_failure(ATTEST_MEMBER_CONFLICT,
+                                fmt::format("the member {} has halted at block {} of the archive",
+                                            node.endpoint(), *block));
+        }
+    }
+    TRY(MemberCosignature response, std::move(cosigned));
     if (response.checkpoint != checkpoint) {
         return tool_failure(
             ATTEST_MEMBER_CONFLICT,
@@ -121,7 +129,8 @@ ToolResult<void> Publisher::read_archive() {
     }
     if (!newest_ || newest_->checkpoint.tree.size <= stored->tree.size) {
         // A checkpoint that was published under an earlier policy may not satisfy this one.
-        if (auto accepted = proof::accept_checkpoint(options_.policy, *note)) {
+        if (auto accepted = proof::accept_checkpoint(options_.policy, *note, now_s());
+            accepted && proof::check_not_future(*accepted, now_s())) {
             newest_ = *std::move(accepted);
         }
     }
@@ -141,7 +150,7 @@ ToolResult<void> Publisher::publish() {
                                .signatures = {tlog::sign_checkpoint(options_.key, checkpoint)}};
     note.signatures.insert(note.signatures.begin(), submitted.signatures.front());
     TRY_VOID(collect_witnesses(size, submitted, note));
-    auto accepted = proof::accept_checkpoint(options_.policy, tlog::format_note(note));
+    auto accepted = proof::accept_checkpoint(options_.policy, tlog::format_note(note), now_s());
     if (!accepted) {
         ToolError error{.code = ATTEST_WITNESS_UNAVAILABLE,
                         .text = "too few witnesses have cosigned the checkpoint"};
@@ -152,6 +161,7 @@ ToolResult<void> Publisher::publish() {
         }
         return Err(conflict_or(status_.witnesses, std::move(error)));
     }
+    TRY_VOID(proof::check_not_future(*accepted, now_s()));
     return store(*std::move(accepted));
 }
 
@@ -281,7 +291,7 @@ ToolResult<void> Publisher::store(proof::Attestation attestation) {
     }
     published_size_ = size;
     published_ns_ = clock_.monotonic_ns();
-    status_.attested_time_s = attestation.time_s.value_or(clock_.unix_ns() / NS_PER_SECOND);
+    status_.attested_time_s = attestation.time_s.value_or(now_s());
     newest_ = std::move(attestation);
     return {};
 }

@@ -36,6 +36,7 @@ class Publisher {
     const PublisherStatus& step();
 
   private:
+    [[nodiscard]] uint64_t now_s() const noexcept { return clock_.unix_ns() / NS_PER_SECOND; }
     /// Reads the new blocks and the archive's checkpoint, and checks that they agree.
     [[nodiscard]] ToolResult<void> read_archive();
     [[nodiscard]] ToolResult<void> publish();

@@ -31,6 +31,7 @@ struct FakeMember {
     tlog::MemoryTree tree;
     bool down = false;
     std::string delivered = {};
+    std::optional<uint64_t> halted_after = {};  ///< The head of a halted member.
 };
 
 class MemberTransport final : public client::Transport {
@@ -40,6 +41,12 @@ class MemberTransport final : public client::Transport {
     Result<std::string, client::TransportFailure> exchange(std::string_view text) override {
         if (member_.down) {
             return Err(client::TransportFailure{.detail = endpoint() + " is down"});
+        }
+        if (member_.halted_after) {
+            return text.contains("otento_status")
+                       ? fmt::format(R"({{"result":{{"code":"HALTED","number":{}}}}})",
+                                     *member_.halted_after)
+                       : std::string(R"({"error":{"data":{"code":"COSIGNING_REFUSED"}}})");
         }
         const auto request = jsonrpc::parse(std::string(text));
         const auto params = jsonrpc::elements_of(request->root(), "params");
@@ -132,8 +139,8 @@ class PublisherTest : public ::testing::Test, public testing::Parties {
     }
     /// Returns the size of the archive's checkpoint if it satisfies the policy, or else 0.
     uint64_t stored_size(uint8_t pinned = 3) {
-        const auto accepted =
-            proof::accept_checkpoint(policy(pinned), read_archive_checkpoint(store)->value_or(""));
+        const auto accepted = proof::accept_checkpoint(
+            policy(pinned), read_archive_checkpoint(store)->value_or(""), testing::NOW_S);
         return accepted ? accepted->checkpoint.tree.size : 0;
     }
     static std::string_view code_of(const PublisherStatus& status) {
@@ -181,6 +188,14 @@ TEST_F(PublisherTest, signs_nothing_until_enough_members_agree) {
     EXPECT_TRUE(status_json(status).contains(R"("state":"conflict")"));
     EXPECT_TRUE(status_metrics(status).contains(
         fmt::format("otento_publisher_member_conflict{{member=\"{}/member/2\"}} 1\n", origin)));
+}
+
+TEST_F(PublisherTest, members_that_halted_at_a_block_count_against_it) {
+    members[1].halted_after = members[2].halted_after = 8;
+    EXPECT_EQ(code_of(make_publisher(0).step()), "ATTEST_MEMBER_CONFLICT");
+    EXPECT_EQ(submissions, 0);
+    members[1].halted_after = members[2].halted_after = 9;  // The archive ends at block 9.
+    EXPECT_EQ(code_of(make_publisher(0).step()), "");
 }
 
 TEST_F(PublisherTest, a_policy_without_members_survives_their_replacement) {

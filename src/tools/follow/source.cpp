@@ -1,7 +1,9 @@
 #include <tools/follow/source.hpp>
 
 #include <common/base/hex.hpp>
+#include <common/base/printable.hpp>
 #include <common/jsonrpc/decode.hpp>
+#include <common/jsonrpc/response.hpp>
 #include <tools/follow/rebuild.hpp>
 
 #include <fmt/core.h>
@@ -350,6 +352,13 @@ Result<SourceIdentity, SourceFailure> Source::identity() {
     }
     if (const auto field = status.find("rules")) {
         out.rules = field->text();
+    }
+    if (const auto ready = status.find("ready"); ready && ready->raw() == "false") {
+        const std::string_view code = jsonrpc::text_of(status, "code");
+        out.unready = fmt::format("{} is not ready ({})", endpoint(),
+                                  printable(jsonrpc::text_of(status, "reason")));
+        out.excluded = code == "NOT_A_MEMBER" || code == "HALTED" || code == "SUPERSEDED" ||
+                       code == "CHAIN_DIVERGED";
     }
     return out;
 }

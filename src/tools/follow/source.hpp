@@ -38,6 +38,10 @@ struct SourceFailure {
 struct SourceIdentity {
     std::optional<uint64_t> generation = {};
     std::string rules = {};  ///< Digest of the chain rules; empty if the source reports none.
+    /// Why the source does not follow the cluster at present; empty if it does, or does not say.
+    std::string unready = {};
+    /// True if the source is removed, halted, superseded or diverged, so that it will not catch up.
+    bool excluded = false;
 };
 
 /// One block, and what the source calls it.

@@ -1,5 +1,6 @@
 #include <tools/migrate/audit.hpp>
 
+#include <cluster/consensus/seal.hpp>
 #include <common/base/hex.hpp>
 
 #include <fmt/core.h>
@@ -37,6 +38,9 @@ SealAudit::SealAudit(const types::ChainConfig& config, MemberList members)
 void SealAudit::learn(const types::Header& header) {
     if (header.number == 0) {
         return;
+    }
+    if (!config_.classic.switch_block && consensus::read_seal(header)) {
+        config_.classic.switch_block = header.number;
     }
     const SealSighting sighting = look_at_seal(config_, header);
     for (const crypto::PublicKey& key : sighting.keys) {

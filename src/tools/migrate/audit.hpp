@@ -71,7 +71,7 @@ class SealAudit {
     [[nodiscard]] bool is_id_of_listed_node(uint64_t raft_id) const;
     [[nodiscard]] bool is_listed(uint64_t raft_id, const crypto::PublicKey& key) const;
 
-    const types::ChainConfig& config_;
+    types::ChainConfig config_;  ///< learn() adds a switch that the caller did not know of.
     MemberList members_;
     std::set<crypto::PublicKey> nodes_;  ///< All keys of members_.
     std::map<std::pair<uint64_t, crypto::PublicKey>, uint64_t> seen_;

@@ -177,6 +177,9 @@ TEST(SealAudit, reports_a_high_s_in_both_seal_formats) {
         }
         const std::vector members{*crypto::public_key(testing::node_key(1))};
         EXPECT_EQ(audit(config, members, blocks)[0].verdict, Verdict::verified);
+        types::ChainConfig assumed;  // What the command assumes without a genesis file.
+        assumed.rule_set = types::RuleSet::classic;
+        EXPECT_EQ(audit(assumed, members, blocks)[0].verdict, Verdict::verified);
 
         constexpr size_t SIZE = crypto::EncodedSignature::SIZE;
         crypto::Signature signature = *crypto::decode_signature(

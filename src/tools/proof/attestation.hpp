@@ -30,7 +30,10 @@ struct Attestation {
 
 /// Verifies the signed checkpoint `note` against `policy`. It does not check the age.
 [[nodiscard]] ToolResult<Attestation> accept_checkpoint(const tlog::Policy& policy,
-                                                        std::string note);
+                                                        std::string note, uint64_t now_s);
+
+/// Fails if the quorum needs a cosignature that is dated more than five minutes after `now_s`.
+[[nodiscard]] ToolResult<void> check_not_future(const Attestation& attestation, uint64_t now_s);
 
 /// Fails if the attestation is older than `max_age_s` at the Unix time `now_s`. A limit of 0, and
 /// an attestation without a time, always pass.

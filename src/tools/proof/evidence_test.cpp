@@ -157,7 +157,8 @@ TEST(ProofFile, rejects_every_changed_digit_of_the_evidence) {
         return verify_proof_file(
             *policy,
             tlog::format_proof(
-                {to_bytes(bytes_of(extra)), index, {genesis_leaf}, tlog::format_note(note)}));
+                {to_bytes(bytes_of(extra)), index, {genesis_leaf}, tlog::format_note(note)}),
+            0);
     };
     ASSERT_TRUE(verify(evidence, 1));
     EXPECT_FALSE(verify(evidence, 1)->attestation.witnessed);

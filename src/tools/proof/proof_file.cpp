@@ -7,12 +7,13 @@
 
 namespace otento::proof {
 
-ToolResult<VerifiedProof> verify_proof_file(const tlog::Policy& policy, std::string_view text) {
+ToolResult<VerifiedProof> verify_proof_file(const tlog::Policy& policy, std::string_view text,
+                                            uint64_t now_s) {
     const auto file = tlog::parse_proof(text);
     if (!file) {
         return tool_failure(PROOF_INVALID, "the proof file is malformed: " + file.error().message);
     }
-    TRY(Attestation attestation, accept_checkpoint(policy, file->note));
+    TRY(Attestation attestation, accept_checkpoint(policy, file->note, now_s));
     if (!file->extra) {
         return tool_failure(PROOF_INVALID, "the proof file has no evidence in an 'extra' line");
     }

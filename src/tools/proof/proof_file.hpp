@@ -13,6 +13,6 @@ struct VerifiedProof {
 
 /// Verifies the content of a proof file against `policy`. It does not check the checkpoint's age.
 [[nodiscard]] ToolResult<VerifiedProof> verify_proof_file(const tlog::Policy& policy,
-                                                          std::string_view text);
+                                                          std::string_view text, uint64_t now_s);
 
 }  // namespace otento::proof

@@ -2,6 +2,7 @@
 
 #include <cluster/consensus/membership.hpp>
 #include <cluster/consensus/seal.hpp>
+#include <cluster/sync/generation.hpp>
 #include <cluster/sync/requests.hpp>
 #include <common/crypto/secp256k1.hpp>
 #include <ledger/config/node_key.hpp>
@@ -125,6 +126,20 @@ ToolResult<Survivor> open_survivor(const config::NodeOptions& options, storage::
                   .network_id = options.network_id.value_or(out.chain_id),
                   .genesis_hash = out.chain->genesis_hash()};
     return out;
+}
+
+ToolResult<void> check_not_superseded(const Survivor& survivor) {
+    TRY(const auto successor, with_code(tool_error::TOOL_DATADIR_UNUSABLE,
+                                        sync::read_superseded(survivor.log_directory)));
+    if (!successor) {
+        return {};
+    }
+    return tool_failure(
+        RECOVER_GENERATION_OUTDATED,
+        fmt::format("{}/superseded records that generation {} has replaced this node's cluster, so "
+                    "the node must join that cluster. Only if no such cluster exists, delete the "
+                    "file and run this command again",
+                    survivor.log_directory, *successor));
 }
 
 std::vector<MemberStatus> query_members(const Survivor& survivor) {

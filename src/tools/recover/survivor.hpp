@@ -43,4 +43,8 @@ struct Survivor {
 /// different Raft term from the entry's.
 [[nodiscard]] std::optional<Hash> next_block_hash(const raft::Entry& entry, const Hash& parent);
 
+/// Fails if the node has recorded that a later generation replaced its cluster. It would serve
+/// nothing after a recovery.
+[[nodiscard]] ToolResult<void> check_not_superseded(const Survivor& survivor);
+
 }  // namespace otento::recover

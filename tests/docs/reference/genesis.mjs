@@ -50,7 +50,7 @@ which [GoQuorum blocks](goquorum-blocks.md) describes.`,
     keys: {
         freeGas: 'If true, the chain accepts any gas price and charges nothing. `otento genesis` sets it. The default is false.',
         feeMarket: 'If true, the base fee moves as in EIP-1559. Otherwise it stays at 0. It cannot be combined with `freeGas`.',
-        transactionGasLimit: "The most gas that one transaction may use, at least 21,000. It replaces EIP-7825's limit of 16,777,216.",
+        transactionGasLimit: "The most gas that one transaction may use, at least 21,000. It replaces EIP-7825's limit of 16,777,216. `otento genesis` and new fleets set it to the block gas limit.",
         fork: 'The name of the newest fork. That fork and all earlier ones are active from the start. A new chain cannot combine it with fork keys.',
         permissions: 'Puts the permission contracts into block 0 of a new chain. It is described below.',
         switchBlock: "For a GoQuorum chain: the block from which Otento's rules and the other keys of this object apply.",

@@ -79,6 +79,9 @@ std::optional<std::string> NodeTransport::result_of(const std::string& method,
     if (method == "otento_members" && script_.otento) {
         return fmt::format(R"({{"revision":"1","members":{}}})", members);
     }
+    if (method == "otento_status" && !script_.unready.empty()) {
+        return fmt::format(R"({{"ready":false,"reason":"a reason","code":"{}"}})", script_.unready);
+    }
     if (method == "otento_status" && script_.otento) {
         return script_.generation ? fmt::format(R"({{"generation":{},"rules":"{}"}})",
                                                 *script_.generation, script_.rules)

@@ -23,9 +23,10 @@ struct NodeScript {
     std::map<uint64_t, Bytes> altered_blocks{};
     std::map<std::string, int> calls{};    ///< Number of calls to each RPC method.
     std::optional<uint64_t> generation{};  ///< Generation in otento_status; empty omits the field.
-    std::string rules{};  ///< Digest of the chain rules, reported only with a generation.
-    char member = 'a';    ///< The hex digit that fills the key of its only member.
-    bool raft = true;     ///< Whether the node serves the raft RPC module.
+    std::string rules{};    ///< Digest of the chain rules, reported only with a generation.
+    char member = 'a';      ///< The hex digit that fills the key of its only member.
+    bool raft = true;       ///< Whether the node serves the raft RPC module.
+    std::string unready{};  ///< The code in otento_status if the node is not ready.
 };
 
 class NodeTransport final : public client::Transport {
