@@ -61,7 +61,7 @@ it('proves the receipts of an imported GoQuorum chain', async (t) => {
 });
 
 it('attests the fleet of an earlier release, and continues after a member is replaced', async (t) => {
-    const release = new FleetRelease(join(TEST_DATA, 'releases/ec390ea'), otento);
+    const release = new FleetRelease('ec390ea', otento);
     const witness = await Witness.create(join(release.dir, 'witness'));
     t.after(() => witness.close().then(() => release.stop()));
     await release.start('--attest', '--witness', witness.flag, '--drain-seconds', '1');

@@ -58,14 +58,16 @@ await clusterSuite('session guarantees on every node', options, async (cluster) 
     });
 
     step('after a receipt, the next node shows its effect and accepts a payment from the new balance', async () => {
+        const spends = [];
         for (let nonce = 0; nonce < options.count; nonce++) {
             const payee = Wallet.createRandom();
             const spend = await sign(payee, 0, { to: wallets[5].address, value: 7 });
             const receipt = await next('eth_sendRawTransactionSync', await sign(wallets[5], nonce, { to: payee.address, value: 7 }));
             if (nonce % 2) assert.equal(await next('eth_getBalance', payee.address, 'latest'), '0x7');
-            await next('eth_sendRawTransaction', spend);
+            spends.push(await next('eth_sendRawTransaction', spend));
             assert.ok(Number(await next('eth_blockNumber')) >= Number(receipt.blockNumber));
         }
+        for (const hash of spends) await until('the payment is mined', () => next('eth_getTransactionReceipt', hash));
     });
 
     step('after a notification, every node has its block, and subscribers hear of all transactions', async () => {

@@ -36,7 +36,7 @@ std::optional<std::pair<uint256, uint64_t>> price_and_gas(BytesView encoded) {
         }
     }
     const auto price = fields->read_uint256();
-    const auto gas = price ? fields->read_uint64() : Result<uint64_t, rlp::Error>(0);
+    const auto gas = price ? fields->read_uint64() : Result<uint64_t, rlp::Error>(0U);
     return price && gas ? std::optional(std::pair(*price, *gas)) : std::nullopt;
 }
 
