@@ -12,7 +12,7 @@ for (const file of readdirSync(sources, { recursive: true, encoding: 'utf8' }).f
     const root = join(roots, /_test\.cpp$|\/testing\//.test(file) ? `${module}_test` : module);
     if (!existsSync(root)) continue;  // This build leaves the module or its tests out.
     readFileSync(join(sources, file), 'utf8').split('\n').forEach((line, i) => {
-        const used = /^\s*#\s*include\s*<(\w+\/\w+)\//.exec(line)?.[1];
+        const used = /^\s*#\s*include\s*[<"](?:\.\.\/)*(\w+\/\w+)\//.exec(line)?.[1];
         if (used && !existsSync(join(root, used)) && existsSync(join(sources, used))) {
             console.error(`${join(sources, file)}:${i + 1}: error: the module ${module} may not use ${used}; `
                 + 'docs/internals/modules.md lists its dependencies');

@@ -36,7 +36,7 @@ lock() {
     if ! flock --nonblock 8; then
         say "waiting for $2"
         log="$(cat "$file")"
-        if [ -f "$log" ]; then
+        if [ -f "$log" ] && [ "$log" != "${OTENTO_BUILD_LOG:-}" ]; then
             flock 8 &
             tail --lines 1 --follow --pid $! "$log" >&2
         fi

@@ -49,7 +49,7 @@ optimize() {
 report_optimizing() {
     local text="the optimized build failed, but the cluster keeps running; see $2/optimize.log"
     case "$1" in
-        0) text="the cluster in $2 runs the optimized build, and all commands are in $BUILD/release/bin" ;;&
+        0) text="the optimized build is complete: the cluster in $2 uses it, and all commands are in $BUILD/release/bin" ;;&
         0 | 143) : >"$2/optimize.pid" ;;&
         143) return ;;
     esac

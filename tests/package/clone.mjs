@@ -35,7 +35,7 @@ function isRunning(group) {
 /** Returns the presets of the programs that the cluster's nodes and wallet run, without repetitions. */
 function presets() {
     const { nodes, walletProcess } = JSON.parse(readFileSync(join(checkout, 'build/up/fleet.json')));
-    const programs = [...nodes.map((node) => node.process), walletProcess].map(({ pid }) => readlinkSync(`/proc/${pid}/exe`));
+    const programs = [...nodes.map((node) => node.process), walletProcess].filter(Boolean).map(({ pid }) => readlinkSync(`/proc/${pid}/exe`));
     return [...new Set(programs.map((program) => program.split('/').at(-3)))].join();
 }
 
@@ -48,10 +48,22 @@ await suite('building and installing from a fresh clone', async () => {
 
     step('scripts/up starts a cluster on the draft, and returns while the optimized build continues', async () => {
         appendFileSync(join(checkout, SMALL_SOURCE), '#ifdef __OPTIMIZE__\n#error only the optimized build fails\n#endif\n');
-        const shown = await succeed(up, '--any-ports', '--wallet');
+        const shown = await succeed(up, '--any-ports');
         console.log(shown);
         check(shown.match(/in sync/g)?.length === 3 && shown.includes('Try next'), 'the output shows three nodes in sync');
         check(presets() === 'draft' && isRunning(job()), 'the draft serves, and the optimized build runs');
+    });
+
+    step('--draft ends the optimized build', async () => {
+        const first = job();
+        await succeed(up, '--draft');
+        await until('no process of the build is left', () => !isRunning(first));
+    });
+
+    step('a wallet can be added while the optimized build runs', async () => {
+        await succeed(up);
+        await succeed(up, '--wallet');
+        check(existsSync(join(checkout, 'build/up/wallet')) && presets() === 'draft' && isRunning(job()), 'the draft of the wallet serves');
     });
 
     step('a second scripts/up starts no second build, and --down ends the first', async () => {

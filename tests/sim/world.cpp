@@ -11,7 +11,7 @@ constexpr uint64_t EVENTS_MAX = 3'000'000;  // A storm is a failure, too.
 }  // namespace
 
 World::World(std::string_view profile_name, uint64_t seed, std::function<void(std::string)> trace)
-    : random_(seed), seed_(seed), trace_(std::move(trace)) {
+    : random_(seed), trace_(std::move(trace)) {
     auto profile = draw_profile(profile_name, random_);
     ASSERT(profile);
     profile_ = *profile;

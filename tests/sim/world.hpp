@@ -182,7 +182,6 @@ class World {
 
     Random random_;
     Profile profile_;
-    uint64_t seed_;
     std::function<void(std::string)> trace_;
     Judge judge_;
     Outcome outcome_;
