@@ -21,6 +21,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <ctime>
 #include <string>
 #include <vector>
@@ -67,6 +68,12 @@ void serve_on(node::Node& node, uint32_t seconds, const sigset_t& signals) {
 int run_node(const config::NodeOptions& options) {
     const sigset_t signals = block_stop_signals();
     backend::raise_open_files_limit();
+    if (const char* const manager = std::getenv("PRIVATE_CONFIG");
+        manager != nullptr && *manager != '\0' && std::string_view(manager) != "ignore") {
+        logger::warn("config",
+                     "PRIVATE_CONFIG is ignored: this node connects to no private transaction "
+                     "manager, and rejects transactions with privateFor");
+    }
     lifecycle::DiskRetry retry(options, signals);
     for (;;) {
         auto node = node::Node::start(
@@ -122,6 +129,9 @@ constexpr Command COMMANDS[] = {
     {"account import", run_account},
     {"account update", run_account},
     {"enode", run_enode},
+    {"fork status", run_fork},
+    {"fork schedule", run_fork},
+    {"fork cancel", run_fork},
     {"genesis", run_genesis},
     {"permission", run_permission},
     {"status", run_status},

@@ -47,6 +47,7 @@ int run_bench_evm(const config::CommandLine& line);
 int run_cutover(const config::CommandLine& line);
 int run_devnet(const config::CommandLine& line);
 int run_follow(const config::CommandLine& line);
+int run_fork(const config::CommandLine& line);
 int run_enode(const config::CommandLine& line);
 int run_export(const config::CommandLine& line);
 int run_genesis(const config::CommandLine& line);

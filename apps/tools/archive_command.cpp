@@ -23,6 +23,7 @@
 #include <tools/archiver/repair.hpp>
 #include <tools/archiver/snapshot.hpp>
 #include <tools/archiver/status_filter.hpp>
+#include <tools/attest/checkpoint_source.hpp>
 
 #include <fmt/format.h>
 
@@ -254,6 +255,13 @@ ToolResult<archive::VerifyReport> verify_blocks(const config::ToolOptions& tool,
             check->history.add(block.hash);
         }
     };
+    if (check) {
+        TRY(const auto earlier,
+            attest::read_earlier_checkpoints(store, check->attestation.checkpoint.origin));
+        for (const tlog::TreeHead& stored : earlier) {
+            check->history.compare_also(stored);
+        }
+    }
     TRY(const archive::VerifyReport report, archive::verify(store, log_progress, add_block));
     TRY_VOID(finish_policy_check(tool, check));
     return report;
@@ -375,6 +383,11 @@ int run_archive_verify(const config::CommandLine& line) {
     fmt::print(tool.json ? stderr : stdout,
                "Not checked: seals ('otento audit' checks them) and execution ('otento restore "
                "--execute-all' executes every block)\n");
+    if (!snapshots->empty()) {
+        fmt::print(tool.json ? stderr : stdout,
+                   "Not checked: the field 'epoch' in snapshots, which no root covers. A wrong one "
+                   "changes no balance, but keeps a restored node from getting its history\n");
+    }
     return 0;
 }
 

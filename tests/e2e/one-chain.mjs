@@ -49,7 +49,7 @@ describe('one chain', { concurrency: 3 }, () => {
 
         await scenario.archive(a);
         await a.stop();
-        assertRejected(await scenario.init(a.datadir, genesisWithCancun()), /mismatching Cancun fork timestamp.*start it once with --genesis/);
+        assertRejected(await scenario.init(a.datadir, genesisWithCancun()), /mismatching Cancun fork timestamp.*genesis file is outdated/);
         const [restored] = await scenario.restoreCluster(genesisWithCancun(forkTime));
         assert.equal((await restored.waitForReceipt(last.transactionHash)).blockHash, last.blockHash);
     });

@@ -35,7 +35,8 @@ function isRunning(group) {
 /** Returns the presets of the programs that the cluster's nodes and wallet run, without repetitions. */
 function presets() {
     const { nodes, walletProcess } = JSON.parse(readFileSync(join(checkout, 'build/up/fleet.json')));
-    const programs = [...nodes.map((node) => node.process), walletProcess].filter(Boolean).map(({ pid }) => readlinkSync(`/proc/${pid}/exe`));
+    const programs = [...nodes.map((node) => node.process), walletProcess].filter((one) => one?.pid)
+        .map(({ pid }) => readlinkSync(`/proc/${pid}/exe`));
     return [...new Set(programs.map((program) => program.split('/').at(-3)))].join();
 }
 

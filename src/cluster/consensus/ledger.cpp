@@ -302,6 +302,10 @@ std::optional<std::string> Ledger::seal_problem(const types::Header& header,
             "block {} is not sealed by member {}, which its seal names as the signer",
             header.number, seal.raft_id);
     }
+    const uint64_t units = parts_.chain.config().time_units_at(header.number);
+    if (header.timestamp != seal.timestamp_ns / (NS_PER_SECOND / units)) {
+        return fmt::format("block {}: {}", header.number, to_string(SealError::wrong_second));
+    }
     if (seal.timestamp_ns <=
         sealed_at_ns(parts_.chain.config(), parts_.chain.head()->block->header)) {
         return fmt::format("the timestamp of block {} is not later than its parent's",
@@ -344,6 +348,12 @@ Ledger::Applied Ledger::finish(const chain::PendingPtr& block, ordering::Index i
     const std::vector<Hash>& hashes = block->executed()->tx_hashes;
     parts_.pool.on_committed(hashes, block->diff(), pool_head());
     committed_.insert(committed_.end(), hashes.begin(), hashes.end());
+    if (const auto change = chain::decode_rule_change(block->header().prev_randao)) {
+        logger::info("ledger", "block {} {} the fork schedule; 'otento fork status' shows it",
+                     block->number(),
+                     change->action == chain::RuleChange::Action::cancel ? "cancels a fork in"
+                                                                         : "adds a fork to");
+    }
     if (options_.emit_checkpoints) {
         tell_checkpoints(*block->executed());
     }
@@ -398,6 +408,7 @@ void Ledger::on_leadership(const ordering::Leadership& leadership) {
     }
     if (new_term || leadership.role != raft::Role::leader) {
         drop_speculation();
+        rule_change_.reset();
     }
     mint_wanted_ = true;
 }
@@ -424,6 +435,24 @@ void Ledger::await_block(uint64_t number) {
     }
 }
 
+void Ledger::request_rule_change(const Hash& request) {
+    if (leadership_.role == raft::Role::leader) {
+        rule_change_ = chain::decode_rule_change(request);
+        mint_wanted_ = true;
+    }
+}
+
+/// Returns the requested rule change if the block at `moment` can record it, or else zero.
+Hash Ledger::take_rule_change(const types::ChainConfig& config, const chain::BlockMoment& moment) {
+    if (!rule_change_) {
+        return {};
+    }
+    const auto change = chain::with_activation(*std::exchange(rule_change_, std::nullopt), moment);
+    return chain::rule_change_obstacle(config, moment, change).empty()
+               ? chain::encode_rule_change(change)
+               : Hash{};
+}
+
 bool Ledger::empty_block_wanted() const noexcept {
     return awaited_block_ > parts_.chain.head_number() && speculation_.size() == 0;
 }
@@ -436,7 +465,7 @@ bool Ledger::may_mint() const noexcept {
     // Everything in the log before our term must be applied, or we would build on a stale head.
     return leadership_.role == raft::Role::leader && term_started_ && backlog_.empty() &&
            counters_.state == LedgerState::running && mint_wanted_ &&
-           (parts_.pool.has_candidates() || empty_block_wanted()) &&
+           (parts_.pool.has_candidates() || empty_block_wanted() || rule_change_.has_value()) &&
            speculation_.size() < options_.speculative_blocks_max &&
            speculation_.bytes() < options_.speculative_bytes_max;
 }
@@ -445,7 +474,7 @@ void Ledger::mint() {
     const chain::PendingPtr parent = speculation_.newest();
     const types::Header& parent_header =
         parent ? parent->header() : parts_.chain.head()->block->header;
-    const types::ChainConfig& config = parts_.chain.config();
+    const types::ChainConfig& config = parts_.chain.config_after(parent);
     const uint64_t number = parent_header.number + 1;
     const bool classic = config.rule_set_at(number) == types::RuleSet::classic;
     const Seal seal{
@@ -463,6 +492,12 @@ void Ledger::mint() {
     request.header.gas_limit_ceiling = options_.gas_limit_ceiling;
     request.source = source.get();
     request.allow_empty = empty_block_wanted();
+    request.header.rule_change =
+        take_rule_change(config, {number, seal.timestamp_ns / NS_PER_SECOND});
+    if (!request.header.rule_change.is_zero()) {
+        request.allow_empty = true;
+        request.limits.transactions = 0;
+    }
     request.stop = [&] {
         return parts_.clock.monotonic_ns() - started_ns > options_.build_time_max_ms * NS_PER_MS;
     };

@@ -14,6 +14,7 @@
 #include <common/base/clock.hpp>
 #include <common/base/executor.hpp>
 #include <ledger/chain/chain.hpp>
+#include <ledger/chain/rule_change.hpp>
 #include <ledger/txpool/tx_pool.hpp>
 
 #include <deque>
@@ -101,6 +102,9 @@ class Ledger {
     void on_proposal_refused(const ordering::Payload& block);
     /// Clients wait for a block of this number: the leader mints empty ones up to it.
     void await_block(uint64_t number);
+    /// Asks the leader to record an encoded chain::RuleChange in its next block. Any other node
+    /// ignores the request, so the caller repeats it.
+    void request_rule_change(const Hash& request);
 
     /// Applies, mints and forwards what is due. Call after every batch of inputs and at
     /// next_deadline_ns().
@@ -139,6 +143,8 @@ class Ledger {
 
     [[nodiscard]] bool may_mint() const noexcept;
     [[nodiscard]] bool empty_block_wanted() const noexcept;
+    [[nodiscard]] Hash take_rule_change(const types::ChainConfig& config,
+                                        const chain::BlockMoment& moment);
     void mint();
     void drop_speculation();
 
@@ -156,7 +162,8 @@ class Ledger {
     bool term_started_ = false;  ///< An entry of our own term has been applied.
     bool mint_wanted_ =
         true;  ///< Something changed since the last attempt that found nothing to put in.
-    uint64_t awaited_block_ = 0;  ///< See await_block().
+    uint64_t awaited_block_ = 0;                    ///< See await_block().
+    std::optional<chain::RuleChange> rule_change_;  ///< See request_rule_change().
     Speculation speculation_;
     std::deque<ordering::Committed> backlog_;
     bool rejected_front_ = false;  ///< The ledger has halted because it rejects the first entry.

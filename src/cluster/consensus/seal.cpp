@@ -66,7 +66,9 @@ std::string_view to_string(SealError error) noexcept {
 }
 
 void seal_header(types::Header& header, const Seal& seal, const Hash& node_secret_key) {
-    header.timestamp = seal.timestamp_ns / NS_PER_SECOND;
+    if (header.timestamp != seal.timestamp_ns) {
+        header.timestamp = seal.timestamp_ns / NS_PER_SECOND;
+    }
     const auto signature = crypto::sign(signed_hash(header, seal), node_secret_key);
     ASSERT(signature.has_value());  // The node key was checked when it was loaded.
     rlp::Writer out;
@@ -88,7 +90,8 @@ Result<VerifiedSeal, SealError> verify_seal(const types::Header& header) {
     if (!parts) {
         return Err(SealError::malformed);
     }
-    if (header.timestamp != parts->seal.timestamp_ns / NS_PER_SECOND) {
+    const uint64_t sealed_ns = parts->seal.timestamp_ns;
+    if (header.timestamp != sealed_ns / NS_PER_SECOND && header.timestamp != sealed_ns) {
         return Err(SealError::wrong_second);
     }
     const auto signer = crypto::recover(signed_hash(header, parts->seal), parts->signature);

@@ -19,7 +19,7 @@ namespace otento::consensus {
 struct Seal {
     uint64_t raft_id = 0;
     uint64_t term = 0;
-    uint64_t timestamp_ns = 0;  ///< Header timestamp is this in whole seconds.
+    uint64_t timestamp_ns = 0;  ///< The header's timestamp is this, or this in whole seconds.
     friend bool operator==(const Seal&, const Seal&) = default;
 };
 
@@ -33,7 +33,8 @@ enum class SealError {
 /// Bytes a seal adds to a header at most; for size estimates.
 inline constexpr size_t SEAL_BYTES_MAX = 100;
 
-/// Fills header.timestamp and header.extra_data. All other fields must be final.
+/// Fills header.extra_data, and header.timestamp unless it has the seal's nanoseconds already. All
+/// other fields must be final.
 void seal_header(types::Header& header, const Seal& seal, const Hash& node_secret_key);
 
 struct VerifiedSeal {

@@ -73,9 +73,12 @@ void ChainAgreement::compare(const OwnChain& ours, const ordering::Status& own, 
     std::vector<uint64_t> differing;
     std::map<Hash, size_t> votes;
     for (const auto& [raft_id, report] : reports_) {
-        if (!report.news.rules.is_zero() && report.news.rules != ours.rules) {
+        // An earlier release has only the rules of its genesis file, and reports them in `rules`.
+        const Hash& rules =
+            report.news.genesis_rules.is_zero() ? report.news.rules : report.news.genesis_rules;
+        if (!rules.is_zero() && rules != ours.rules) {
             differing.push_back(raft_id);
-            votes[report.news.rules] += own.configuration.is_voter(raft_id) ? 1 : 0;
+            votes[rules] += own.configuration.is_voter(raft_id) ? 1 : 0;
         }
     }
     if (!differing.empty()) {

@@ -118,6 +118,8 @@ Bytes encode_news(const News& news) {
         .uint(news.receipt_block)
         .uint(news.receipt_age_ms)
         .uint(news.poll_age_ms)
+        .string(news.genesis_rules)
+        .string(news.rule_change)
         .end_list();
     return out.take();
 }
@@ -152,8 +154,10 @@ std::optional<News> decode_news(BytesView body) noexcept {
     const auto receipt_block = next();
     const auto receipt_age_ms = next();
     const auto poll_age_ms = next();
+    const auto genesis_rules = next_hash();
+    const auto rule_change = next_hash();
     if (!head || !applied_index || !halted || !rules || !receipt_block || !receipt_age_ms ||
-        !poll_age_ms) {
+        !poll_age_ms || !genesis_rules || !rule_change) {
         return std::nullopt;
     }
     return News{.unix_ms = *unix_ms,
@@ -167,7 +171,9 @@ std::optional<News> decode_news(BytesView body) noexcept {
                 .rules = *rules,
                 .receipt_block = *receipt_block,
                 .receipt_age_ms = *receipt_age_ms,
-                .poll_age_ms = *poll_age_ms};
+                .poll_age_ms = *poll_age_ms,
+                .genesis_rules = *genesis_rules,
+                .rule_change = *rule_change};
 }
 
 Bytes encode_refusal(Refusal refusal) {

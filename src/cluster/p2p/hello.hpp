@@ -78,6 +78,9 @@ constexpr uint64_t TAKES_HINTS = 4;         ///< Channel::hints, and hints in Ch
 constexpr uint64_t SHARES_SESSIONS = 8;     ///< Channel::consistency.
 /// The process gives its clients session guarantees, so it announces each block before it shows it.
 constexpr uint64_t ANNOUNCES_HEADS = 16;
+/// The process applies the rule changes that the ledger records, for forks up to Osaka. A release
+/// that adds a fork needs a new bit.
+constexpr uint64_t FOLLOWS_RULE_CHANGES = 32;
 
 struct News {
     uint64_t unix_ms = 0;         ///< What the sender's wall clock says.
@@ -95,6 +98,11 @@ struct News {
     uint64_t receipt_age_ms = 0;  ///< The time since that request.
     /// The time since a client last asked the sender for the newest block, rounded up; 0 if never.
     uint64_t poll_age_ms = 0;
+    // Release ffd06e0 and earlier ones send none of the following.
+    /// The digest of the rules in the sender's genesis file. `rules` also includes the changes that
+    /// the sender has applied, so that a release that ignores them finds itself outvoted.
+    Hash genesis_rules{};
+    Hash rule_change{};  ///< An encoded chain::RuleChange for the leader to record; zero if none.
     friend bool operator==(const News&, const News&) = default;
 };
 /// RLP list of these in their order. Later releases may add to it, and earlier ones end sooner.

@@ -275,6 +275,7 @@ void Raft::Impl::become_leader() {
     majority_heard_ms_ = now_ms_;
     leads_for_want_ = !fit_;
     offered_to_ = 0;
+    transferred_to_ = 0;
     replicate_to_all();
 }
 

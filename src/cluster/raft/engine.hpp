@@ -169,6 +169,7 @@ class Raft::Impl {
     // transfer.cpp
     void continue_transfer();
     [[nodiscard]] NodeId best_successor() const noexcept;
+    [[nodiscard]] NodeId untried_successor() const noexcept;
     [[nodiscard]] bool others_vote() const noexcept;
     [[nodiscard]] bool leaves_to_others() const noexcept;
     void leave_if_unfit();
@@ -232,6 +233,7 @@ class Raft::Impl {
     std::optional<Transfer> transfer_;
     uint64_t leave_at_ms_ = 0;     ///< Unfit: when to give up handing over.
     bool leads_for_want_ = false;  ///< Unfit, like everyone that could take over.
+    NodeId transferred_to_ = 0;    ///< The target of this term's last requested transfer, or 0.
     NodeId offered_to_ = 0;        ///< Who was asked last; 0: nobody could be.
     std::vector<uint64_t> waiting_reads_;
     std::vector<uint64_t>

@@ -28,11 +28,30 @@ NodeId Raft::Impl::best_successor() const noexcept {
     return best;
 }
 
+/// Returns the voter for a transfer that names none. A voter that is not eligible for leadership
+/// ignores the transfer, so after a failed one the leader tries each responding voter in turn.
+NodeId Raft::Impl::untried_successor() const noexcept {
+    if (transferred_to_ == 0) {
+        return best_successor();
+    }
+    for (const NodeId after : {transferred_to_, NodeId{0}}) {
+        for (auto at = peers_.upper_bound(after); at != peers_.end(); ++at) {
+            if (configuration().is_voter(at->first) && recently_active(at->second)) {
+                return at->first;
+            }
+        }
+    }
+    return 0;
+}
+
 Outcome Raft::Impl::on(TransferLeadership& event) {
     if (role_ != Role::leader) {
         return Err(StepError::not_leader);
     }
-    const NodeId to = event.to != 0 ? event.to : best_successor();
+    if (event.to == 0 && transfer_) {
+        return {};
+    }
+    const NodeId to = event.to != 0 ? event.to : untried_successor();
     if (to == 0 || !configuration().is_voter(to)) {
         return Err(StepError::unknown_member);
     }
@@ -42,6 +61,7 @@ Outcome Raft::Impl::on(TransferLeadership& event) {
     if (transfer_) {
         return transfer_->to == to ? Outcome{} : Outcome{Err(StepError::transferring)};
     }
+    transferred_to_ = to;
     // 1. "The prior leader stops accepting new client requests."
     transfer_ = Transfer{.to = to, .deadline_ms = now_ms_ + options_.election_timeout_max_ms};
     continue_transfer();

@@ -125,6 +125,16 @@ TEST_F(Unfit, leader_asks_the_next_one_when_the_best_successor_is_unfit_too) {
     EXPECT_EQ(cluster.current_leader(), 3U);
 }
 
+TEST_F(Unfit, a_repeated_transfer_passes_over_a_voter_that_ignored_the_first) {
+    ASSERT_TRUE(cluster.step(2, Fitness{false}).has_value());
+    ASSERT_TRUE(cluster.step(1, TransferLeadership{0}).has_value());
+    cluster.run(1000);
+    ASSERT_EQ(cluster.current_leader(), 1U);
+    ASSERT_TRUE(cluster.step(1, TransferLeadership{0}).has_value());
+    cluster.run(200);
+    EXPECT_EQ(cluster.current_leader(), 3U);
+}
+
 TEST_F(Unfit, leader_steps_down_where_nobody_takes_its_entries) {
     ASSERT_TRUE(cluster.submit(1, "refused by all").has_value());
     ASSERT_TRUE(cluster.step(1, Fitness{false}).has_value());

@@ -46,7 +46,8 @@ Result<void, BlockFetchError> fetch_blocks(
             return Err(BlockFetchError{
                 .text = fmt::format("cannot fetch old blocks: the source (another member or the "
                                     "replaced chain database) does not have block {}",
-                                    *wanted)});
+                                    *wanted),
+                .absent = true});
         }
         if (auto added = missing.add(*blocks); !added) {
             return Err(BlockFetchError{.text = std::move(added).error(), .invalid = true});

@@ -26,6 +26,7 @@ struct BlockFetchError {
     std::string text;
     /// True if the received data failed verification. The caller should try another source.
     bool invalid = false;
+    bool absent = false;  ///< True if the source does not have the next block.
 };
 
 /// Fetches the missing blocks from `source`, newest first, until none is missing or

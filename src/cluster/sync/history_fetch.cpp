@@ -52,15 +52,21 @@ void HistoryFetcher::run() {
     }
     std::chrono::seconds pause = HISTORY_RETRY_MIN;
     while (last_ != 0 && !stopping_) {
-        if (fetch_from_archives() || fetch_from_members()) {
+        first_problem_.clear();
+        const bool fetched = fetch_from_archives() || fetch_from_members();
+        const std::string problem = fmt::format(
+            "no archive and no member supplied the history up to block {}{}. Start a member that "
+            "has it, or pass an intact archive with --archive",
+            last_, first_problem_);
+        if (options_.on_stalled) {
+            options_.on_stalled(fetched ? std::string() : problem);
+        }
+        if (fetched) {
             finish();
             break;
         }
         if (!stopping_) {
-            logger::warn("history",
-                         "no archive and no member supplied the history up to block {}; retrying "
-                         "in {} s. Start a member that has it, or pass an archive with --archive",
-                         last_, pause.count());
+            logger::warn("history", "{}; retrying in {} s", problem, pause.count());
         }
         (void)wake_.wait_for(pause);
         pause = std::min(2 * pause, HISTORY_RETRY_MAX);
@@ -203,7 +209,10 @@ bool HistoryFetcher::report(const std::string& text) {
     return !stopping_;
 }
 
-void HistoryFetcher::warn(const std::string& source, const std::string& problem) const {
+void HistoryFetcher::warn(const std::string& source, const std::string& problem) {
+    if (first_problem_.empty()) {
+        first_problem_ = fmt::format(" ({}: {})", source, problem);
+    }
     if (!stopping_) {
         logger::warn("history", "cannot get the history from {}: {}", source, problem);
     }

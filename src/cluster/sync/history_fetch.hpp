@@ -34,6 +34,8 @@ struct HistoryFetchOptions {
     std::function<Dialer::Members()> members;
     /// Runs a function on the thread that owns the chain, or drops it.
     std::function<void(std::function<void()>)> on_chain_thread;
+    /// Receives why no source supplied the history, or an empty string once one has. May be null.
+    std::function<void(std::string)> on_stalled{};
 };
 
 /// Completes a chain's history. It owns a thread, which ends when that is done.
@@ -63,13 +65,14 @@ class HistoryFetcher {
     void finish();
     /// Logs a progress message, unless one was logged recently. Returns false if the fetcher stops.
     bool report(const std::string& text);
-    void warn(const std::string& source, const std::string& problem) const;
+    void warn(const std::string& source, const std::string& problem);
 
     chain::Chain& chain_;
     HistoryFetchOptions options_;
     const uint64_t last_;        ///< The block up to which the history is missing; 0 if none is.
     uint64_t oldest_state_ = 0;  ///< The result of the copy.
     std::chrono::steady_clock::time_point next_report_{};
+    std::string first_problem_;  ///< Of the current round of attempts.
     std::atomic<bool> reading_archive_;
     std::atomic<bool> stopping_ = false;
     // The thread sleeps by waiting here; closing the inbox wakes it.

@@ -601,7 +601,11 @@ Result<void, BlockFetchError> Joiner::fetch_newest_blocks(p2p::Conversation& sou
         report(fmt::format("joining: fetching the newest blocks, {} received", blocks));
         return !stopping_ && bytes < options_.block_bytes;
     };
-    TRY_VOID(fetch_blocks(missing, member_block_source(source), wanted));
+    // The member may lack its own history. The older blocks then arrive while this node serves.
+    if (auto fetched = fetch_blocks(missing, member_block_source(source), wanted);
+        !fetched && !fetched.error().absent) {
+        return fetched;
+    }
     return stopping_ ? Result<void, BlockFetchError>(Err(BlockFetchError{.text = "stopped"}))
                      : Result<void, BlockFetchError>();
 }

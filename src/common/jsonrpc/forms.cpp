@@ -258,6 +258,9 @@ void write_block_members(Writer& out, const types::Block& block, const BlockCont
     const BlockTime time = context.time.value_or(BlockTime{.timestamp = header.timestamp});
     write_header_members(out, header, context.hash, time, context.pending);
     out.member("size", context.encoded_size);
+    if (context.total_difficulty) {
+        out.member("totalDifficulty", *context.total_difficulty);
+    }
     out.key("transactions").begin_array();
     for (size_t i = 0; i < block.transactions.size(); ++i) {
         if (!context.full) {

@@ -70,6 +70,7 @@ struct BlockContext {
     bool full = false;                   ///< Transactions as objects, else hashes.
     bool pending = false;                ///< hash, nonce and miner are null.
     bool free_gas = false;               ///< As in MinedAt.
+    std::optional<uint256> total_difficulty = {};
 };
 void write_block(Writer& out, const types::Block& block, const BlockContext& context);
 /// The same within an object that has more.

@@ -17,6 +17,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <thread>
 #include <utility>
 
@@ -44,16 +45,26 @@ std::string read_all(const std::string& path) {
     return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// Fails if the node's data directory has a different genesis file than another node's, which means
-/// that it belongs to another chain.
-Result<void, std::string> check_same_genesis(const std::string& folder, const Fleet& fleet,
-                                             const Node& node) {
-    const auto genesis_of = [&](const Node& of) {
-        return read_all(fmt::format("{}/{}/geth/genesis.json", folder, of.name));
-    };
-    const std::string ours = genesis_of(node);
+std::string genesis_path(const std::string& folder, const Node& node) {
+    return fmt::format("{}/{}/geth/genesis.json", folder, node.name);
+}
+
+/// Returns the chain ID and the fields of block 0 in a genesis file that `otento init` has written.
+/// The other rules may differ between the nodes of one chain while a fork is being scheduled.
+std::string chain_identity(const std::string& genesis) {
+    const size_t id = genesis.find("\"chainId\"");
+    const size_t block = genesis.find("\n  \"nonce\"");
+    return id == std::string::npos || block == std::string::npos
+               ? genesis
+               : genesis.substr(id, genesis.find_first_of(",\n", id) - id) + genesis.substr(block);
+}
+
+/// Fails if the node's data directory belongs to another chain than another node's.
+Result<void, std::string> check_same_chain(const std::string& folder, const Fleet& fleet,
+                                           const Node& node) {
+    const std::string ours = chain_identity(read_all(genesis_path(folder, node)));
     for (const Node& other : fleet.nodes) {
-        const std::string theirs = other.name == node.name ? std::string() : genesis_of(other);
+        const std::string theirs = chain_identity(read_all(genesis_path(folder, other)));
         if (!ours.empty() && !theirs.empty() && ours != theirs) {
             return Err(fmt::format(
                 "{}/{} belongs to a different chain than {} (their genesis files differ): move "
@@ -62,6 +73,22 @@ Result<void, std::string> check_same_genesis(const std::string& folder, const Fl
         }
     }
     return {};
+}
+
+/// Returns the genesis file for a new node: the one that most nodes have, because an operator may
+/// have scheduled a fork in theirs, or else the fleet's original one.
+std::string current_genesis(const std::string& folder, const Fleet& fleet) {
+    std::string out = folder + "/genesis.json";
+    std::map<std::string, size_t> holders;
+    size_t most = 0;
+    for (const Node& node : fleet.nodes) {
+        const std::string path = genesis_path(folder, node);
+        if (const std::string text = read_all(path); !text.empty() && ++holders[text] > most) {
+            most = holders[text];
+            out = path;
+        }
+    }
+    return out;
 }
 
 /// Waits up to two seconds for `port` to become free. A killed node's sockets stay open briefly,
@@ -214,13 +241,13 @@ Result<void, std::string> write_peer_list(const std::string& folder, const Fleet
 
 Result<Process, std::string> start_node(const std::string& folder, const Fleet& fleet,
                                         const Node& node) {
-    TRY_VOID(check_same_genesis(folder, fleet, node));
+    TRY_VOID(check_same_chain(folder, fleet, node));
     TRY_VOID(write_token(folder, fleet));
     const std::string datadir = fmt::format("{}/{}", folder, node.name);
     std::error_code error;
     if (!fs::exists(datadir + "/geth/chaindata", error)) {
         fs::create_directories(datadir, error);
-        TRY_VOID(run({node.binary, "--datadir", datadir, "init", folder + "/genesis.json"}));
+        TRY_VOID(run({node.binary, "--datadir", datadir, "init", current_genesis(folder, fleet)}));
     }
     std::vector<std::string> arguments{
         node.binary, "--datadir", datadir, "--networkid", "1337", "--bootstrap-expect",

@@ -51,7 +51,7 @@ namespace {
     for (const StoredBlock& block : newest_first) {
         encoded.push_back(std::make_shared<const Bytes>(block.block));
     }
-    auto decoded = decode_and_recover_many(encoded, source.config);
+    auto decoded = decode_and_recover_many(encoded, *source.config);
     for (size_t i = 0; i < decoded.size(); ++i) {
         const uint64_t number = newest - i;
         if (!decoded[i]) {
@@ -158,8 +158,8 @@ Result<void, std::string> verify_stored_block(const ViewSource& source, uint64_t
     if (!encoded || !stored || !header) {
         return Err(std::string("the block is missing from the chain database"));
     }
-    auto decoded =
-        decode_and_recover(std::make_shared<const Bytes>(std::move(encoded->block)), source.config);
+    auto decoded = decode_and_recover(std::make_shared<const Bytes>(std::move(encoded->block)),
+                                      *source.config);
     if (!decoded) {
         return Err(decoded.error().detail);
     }
@@ -185,7 +185,7 @@ Result<ExecutedBlock, std::string> stage_verified_block(const ViewSource& source
                                                         database::WriteBatch& batch,
                                                         const StoredBlock& block,
                                                         const Hash& hash) {
-    auto decoded = decode_and_recover(std::make_shared<const Bytes>(block.block), source.config);
+    auto decoded = decode_and_recover(std::make_shared<const Bytes>(block.block), *source.config);
     if (!decoded) {
         return Err(decoded.error().detail);
     }

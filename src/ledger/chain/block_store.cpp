@@ -26,6 +26,13 @@ constexpr std::string_view APPLIED_KEY = "applied";
 constexpr std::string_view MEMBERS_KEY = "members";
 constexpr std::string_view BLOCKS_BEGIN_KEY = "blocks_begin";
 constexpr std::string_view MISSING_HISTORY_KEY = "missing_history";
+constexpr std::string_view PASSED_FORK_KEY = "passed_fork";
+/// Replaces GENESIS_KEY once the ledger has recorded a rule change.
+constexpr std::string_view GUARDED_GENESIS_KEY = "guarded_genesis";
+/// Takes the place of the genesis hash then. A release that would ignore the records finds another
+/// chain, and exits without changing the database.
+constexpr std::string_view GENESIS_GUARD = "this ledger needs a newer otento";
+static_assert(GENESIS_GUARD.size() == Hash::SIZE);
 constexpr size_t HEAD_RECORD_SIZE = 8 + 32 + 8;
 
 [[nodiscard]] std::array<uint8_t, 8> number_key(uint64_t number) noexcept {
@@ -400,7 +407,8 @@ BlockStore::ReadResult<Hash> BlockStore::hash_at(std::string_view key) const {
 }
 
 BlockStore::ReadResult<Hash> BlockStore::genesis() const {
-    return hash_at(GENESIS_KEY);
+    TRY(const auto guarded, hash_at(GUARDED_GENESIS_KEY));
+    return guarded ? guarded : hash_at(GENESIS_KEY);
 }
 
 BlockStore::ReadResult<Hash> BlockStore::genesis_document() const {
@@ -453,6 +461,10 @@ BlockStore::ReadResult<uint64_t> BlockStore::missing_history() const {
     return number_at(MISSING_HISTORY_KEY);
 }
 
+BlockStore::ReadResult<uint64_t> BlockStore::passed_fork() const {
+    return number_at(PASSED_FORK_KEY);
+}
+
 void BlockStore::stage_block(WriteBatch& batch, const ExecutedBlock& block,
                              BytesView encoded) const {
     const Header& header = block.block->header;
@@ -493,6 +505,11 @@ void BlockStore::stage_genesis(WriteBatch& batch, const Hash& hash) const {
     batch.put(column(meta), bytes_of(GENESIS_KEY), hash);
 }
 
+void BlockStore::stage_guarded_genesis(WriteBatch& batch, const Hash& hash) const {
+    batch.put(column(meta), bytes_of(GUARDED_GENESIS_KEY), hash);
+    batch.put(column(meta), bytes_of(GENESIS_KEY), bytes_of(GENESIS_GUARD));
+}
+
 void BlockStore::stage_genesis_document(WriteBatch& batch, const Hash& digest) const {
     batch.put(column(meta), bytes_of(DOCUMENT_KEY), digest);
 }
@@ -511,6 +528,10 @@ void BlockStore::stage_blocks_begin(WriteBatch& batch, uint64_t number) const {
 
 void BlockStore::stage_missing_history(WriteBatch& batch, uint64_t number) const {
     batch.put(column(meta), bytes_of(MISSING_HISTORY_KEY), number_key(number));
+}
+
+void BlockStore::stage_passed_fork(WriteBatch& batch, evm::Fork fork) const {
+    batch.put(column(meta), bytes_of(PASSED_FORK_KEY), number_key(static_cast<uint64_t>(fork)));
 }
 
 void BlockStore::stage_header(WriteBatch& batch, const Header& header) const {

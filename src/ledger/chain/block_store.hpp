@@ -11,6 +11,7 @@
 
 #include <ledger/chain/chain_view.hpp>
 #include <ledger/database/key_value_store.hpp>
+#include <ledger/evm/fork.hpp>
 
 #include <string>
 
@@ -97,6 +98,9 @@ class BlockStore {
     [[nodiscard]] ReadResult<uint64_t> blocks_begin() const;
     /// Returns the stored value of ChainView::missing_history().
     [[nodiscard]] ReadResult<uint64_t> missing_history() const;
+    /// Returns the newest fork that a stored block under Otento's rules is known to have had, as
+    /// the value of its enumerator. Earlier releases recorded none.
+    [[nodiscard]] ReadResult<uint64_t> passed_fork() const;
 
     /// What the last stage_members() of a written batch was given.
     [[nodiscard]] ReadResult<Bytes> members() const;
@@ -114,6 +118,9 @@ class BlockStore {
     void stage_members(database::WriteBatch& batch, BytesView members) const;
     void stage_blocks_begin(database::WriteBatch& batch, uint64_t number) const;
     void stage_missing_history(database::WriteBatch& batch, uint64_t number) const;
+    /// Stores the genesis hash so that releases without rule changes cannot open the database.
+    void stage_guarded_genesis(database::WriteBatch& batch, const Hash& hash) const;
+    void stage_passed_fork(database::WriteBatch& batch, evm::Fork fork) const;
     /// Adds a header without its block.
     void stage_header(database::WriteBatch& batch, const Header& header) const;
     /// What a chain needs of its blocks to go on from `head`: that one with its index entries, and

@@ -1,21 +1,17 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <ledger/chain/backfill.hpp>
-#include <ledger/chain/chain.hpp>
-#include <ledger/chain/genesis_block.hpp>
+#include <ledger/chain/chain_impl.hpp>
 #include <ledger/chain/log_indexer.hpp>
 #include <ledger/chain/read_failure.hpp>
+#include <ledger/chain/rule_change.hpp>
 #include <ledger/chain/stored_view.hpp>
-#include <ledger/evm/code_cache.hpp>
 #include <ledger/execution/block_roots.hpp>
 #include <ledger/permission/admission.hpp>
-#include <ledger/state/genesis_state.hpp>
 #include <ledger/state/prove.hpp>
 #include <ledger/types/encoded_block.hpp>
 
 #include <fmt/core.h>
-
-#include <deque>
 
 namespace otento::chain {
 
@@ -30,20 +26,6 @@ constexpr uint64_t PRUNE_BLOCKS_PER_COMMIT =
 constexpr size_t GATHERED_BYTES_MAX = 64 << 10;  // Some 30 small blocks; large ones go alone.
 constexpr size_t BLOCK_OVERHEAD_BYTES = 2048;    // Header, seal and list headers.
 constexpr size_t TX_OVERHEAD_BYTES = 5;          // String header of a typed transaction.
-
-using GenesisPtr = std::shared_ptr<const types::Genesis>;
-
-/// With its accounts; not longer than `options`.
-[[nodiscard]] Result<GenesisPtr, ChainFailure> whole_genesis(const ChainOptions& options) {
-    if (!options.document) {
-        return GenesisPtr(GenesisPtr(), &options.genesis);
-    }
-    auto loaded = options.document->load();
-    if (!loaded) {
-        return failure(ChainError::bad_genesis, std::move(loaded).error());
-    }
-    return *std::move(loaded);
-}
 
 [[nodiscard]] BlockFault state_fault(state::StoreError error) {
     return {.error = BlockError::state_unreadable, .detail = std::string{state::to_string(error)}};
@@ -60,86 +42,6 @@ void tell(const BuildRequest& request, BuildStep step) {
 size_t PendingBlock::size_bytes() const noexcept {
     return encoded_->size() * 3 + (layer_ ? layer_->size_bytes() : 0);
 }
-
-class Chain::Impl {
-  public:
-    [[nodiscard]] Result<void, ChainFailure> open(const ChainOptions& options);
-    [[nodiscard]] Result<PendingPtr, BlockFault> build(const PendingPtr& parent,
-                                                       const BuildRequest& request);
-    [[nodiscard]] Result<PendingPtr, BlockFault> verify(const PendingPtr& parent,
-                                                        const DecodedBlock& block);
-    [[nodiscard]] Result<void, ChainFailure> commit(const PendingPtr& block, uint64_t log_index,
-                                                    bool may_wait);
-    [[nodiscard]] Result<void, ChainFailure> write_gathered();
-    [[nodiscard]] Result<void, ChainFailure> commit_noop(uint64_t log_index, BytesView members);
-    [[nodiscard]] Result<void, ChainFailure> flush_state(database::Durability durability);
-    [[nodiscard]] Result<void, ChainFailure> prove_hashes() const;
-
-    [[nodiscard]] const Header& header_of(const PendingPtr& parent) const noexcept {
-        return parent ? parent->header() : head->block->header;
-    }
-    [[nodiscard]] const Hash& hash_of(const PendingPtr& parent) const noexcept {
-        return parent ? parent->hash() : head->hash;
-    }
-    [[nodiscard]] Hash committed_hash(uint64_t number) const noexcept;
-    [[nodiscard]] std::shared_ptr<const state::StateView> state_of(const PendingPtr& parent) const {
-        return state->view(parent ? layer_of(parent) : nullptr);
-    }
-
-    std::shared_ptr<ViewSource> source;  // First: outlives the state store.
-    std::unique_ptr<state::Store> state;
-    std::shared_ptr<const ExecutedBlock> head;
-    Hash genesis_hash;
-    std::shared_ptr<const Block> first;
-    evm::CodeCache code_cache;   ///< Contracts in use stay analysed from block to block.
-    uint64_t applied_index = 0;  ///< Of the last entry.
-    uint64_t head_index = 0;     ///< Of the entry that carried the head.
-    std::shared_ptr<permission::Rights> rights;  ///< In blocks on the head; null: without limits.
-    Published<ChainView> published;
-    uint64_t missing_history = 0;  ///< See ChainView.
-    void publish();
-
-    /// Null: everybody may do everything in that child of `parent`.
-    [[nodiscard]] std::shared_ptr<permission::Rights> rights_in(const PendingPtr& parent,
-                                                                uint64_t number) const {
-        const auto& after = rights_after(parent);
-        return after && after->hold_at(number) ? after : nullptr;
-    }
-
-  private:
-    class AncestorHashes;
-
-    /// Null once the block is committed: it is then the base itself.
-    [[nodiscard]] LayerPtr layer_of(const PendingPtr& block) const {
-        return block->hash() == head->hash ? nullptr : block->layer_;
-    }
-    [[nodiscard]] const std::shared_ptr<permission::Rights>& rights_after(
-        const PendingPtr& parent) const noexcept {
-        return parent ? parent->rights_ : rights;
-    }
-    [[nodiscard]] Result<void, BlockFault> check_rights(const PendingPtr& parent,
-                                                        const state::StateView& before,
-                                                        const DecodedBlock& decoded) const;
-    [[nodiscard]] execution::RootFunction root_function(const PendingPtr& parent, uint64_t number);
-    [[nodiscard]] Result<PendingPtr, BlockFault> seal_up(const PendingPtr& parent, Block block,
-                                                         std::span<const types::RecoveredPtr> taken,
-                                                         execution::BlockOutcome outcome,
-                                                         const BuildRequest& request);
-    [[nodiscard]] Result<void, ChainFailure> write_genesis(const types::Genesis& genesis,
-                                                           const ChainOptions& options);
-    [[nodiscard]] Result<ExecutedBlock, ChainFailure> first_block(
-        const ChainOptions& options) const;
-    [[nodiscard]] Result<void, ChainFailure> load(const ChainOptions& options,
-                                                  const Hash& stored_genesis);
-    [[nodiscard]] Result<void, ChainFailure> remember_document(const ChainOptions& options);
-    [[nodiscard]] Result<void, ChainFailure> complete_blocks(const ExecutedBlock& genesis);
-    void advance(std::shared_ptr<const ExecutedBlock> block, uint64_t log_index);
-
-    /// Blocks that are committed in memory only.
-    std::optional<database::WriteBatch> gathered_;
-    std::deque<Hash> recent_hashes_;  ///< Of the last blocks up to the head, oldest first.
-    uint64_t history_ = 0;
-};
 
 /// BLOCKHASH of a block on `parent`: through uncommitted ones down to the committed chain.
 class Chain::Impl::AncestorHashes final : public execution::BlockHashes {
@@ -160,167 +62,6 @@ class Chain::Impl::AncestorHashes final : public execution::BlockHashes {
     const Impl& chain_;
     const PendingPtr& parent_;
 };
-
-// Opening.
-
-Result<void, ChainFailure> Chain::Impl::open(const ChainOptions& options) {
-    history_ = options.history;
-    if (options.config().permissions) {
-        rights = std::make_shared<permission::Rights>(options.config().permissions);
-    }
-    auto store = ViewSource::open(options);
-    if (!store) {
-        return failure(store.error());
-    }
-    source = *std::move(store);
-    auto opened = state::Store::open(*source->kv, 0, options.state);
-    if (!opened) {
-        return failure(opened.error());
-    }
-    state = *std::move(opened);
-    TRY(const auto stored_genesis, checked_read(*source, source->blocks.genesis()));
-    if (stored_genesis) {
-        TRY_VOID(load(options, *stored_genesis));
-    } else if (options.create) {
-        TRY(const GenesisPtr genesis, whole_genesis(options));
-        TRY_VOID(write_genesis(*genesis, options));
-    } else {
-        return failure(ChainError::no_genesis, options.path);
-    }
-    publish();
-    return {};
-}
-
-Result<void, ChainFailure> Chain::Impl::write_genesis(const types::Genesis& genesis,
-                                                      const ChainOptions& options) {
-    const auto root = state->write_genesis(genesis);
-    if (!root) {
-        return failure(root.error());
-    }
-    auto executed = std::make_shared<ExecutedBlock>();
-    executed->block = std::make_shared<const Block>(genesis_block(genesis, *root));
-    executed->hash = types::header_hash(executed->block->header);
-    const Bytes encoded = types::encode_block(*executed->block);
-    executed->encoded_size = encoded.size();
-
-    auto batch = source->kv->batch();
-    state->stage_head(batch);
-    source->blocks.stage_block(batch, *executed, encoded);
-    source->blocks.stage_head(batch, *executed, 0);
-    source->blocks.stage_genesis(batch, executed->hash);
-    if (options.document) {
-        source->blocks.stage_genesis_document(batch, options.document->digest);
-    }
-    if (auto written = source->kv->commit(batch, database::Durability::synced); !written) {
-        return failure(written.error());
-    }
-    genesis_hash = executed->hash;
-    first = executed->block;
-    advance(std::move(executed), 0);
-    return {};
-}
-
-/// The block that the genesis makes. Its state takes long to work out where it has many accounts,
-/// so that is done once for each document.
-Result<ExecutedBlock, ChainFailure> Chain::Impl::first_block(const ChainOptions& options) const {
-    const auto executed = [](std::shared_ptr<const Block> block) {
-        ExecutedBlock out;
-        out.hash = types::header_hash(block->header);
-        out.block = std::move(block);
-        return out;
-    };
-    if (options.document) {
-        if (options.document->first_block) {
-            return executed(options.document->first_block);
-        }
-        const auto known = source->blocks.genesis_document();
-        if (known && *known == options.document->digest) {
-            if (auto stored = source->blocks.block(0); stored && *stored) {
-                return **std::move(stored);
-            }
-        }
-    }
-    TRY(const GenesisPtr genesis, whole_genesis(options));
-    return executed(
-        std::make_shared<const Block>(genesis_block(*genesis, state::genesis_root(*genesis))));
-}
-
-Result<void, ChainFailure> Chain::Impl::load(const ChainOptions& options,
-                                             const Hash& stored_genesis) {
-    TRY(const ExecutedBlock begin, first_block(options));
-    if (begin.hash != stored_genesis) {
-        return failure(ChainError::genesis_mismatch,
-                       fmt::format("database contains incompatible genesis (have {}, new {})",
-                                   to_hex0x(stored_genesis), to_hex0x(begin.hash)));
-    }
-    genesis_hash = stored_genesis;
-    first = begin.block;
-    TRY_VOID(complete_blocks(begin));
-    TRY_VOID(remember_document(options));
-    TRY(const auto head_record, checked_read(*source, source->blocks.head()));
-    TRY(const auto applied, checked_read(*source, source->blocks.applied_index()));
-    TRY(const auto carried, checked_read(*source, source->blocks.head_index()));
-    if (!head_record) {
-        return failure(
-            ChainError::corrupt,
-            "the chain database has no record of which block is the latest (the head block)");
-    }
-    const uint64_t number = head_record->number;
-    TRY(auto block, checked_read(*source, source->blocks.block(number)));
-    if (!block || block->hash != head_record->hash) {
-        return failure(ChainError::corrupt, fmt::format("invalid head block {}", number));
-    }
-    if (state->number() != number || state->state_root() != block->block->header.state_root) {
-        return failure(ChainError::corrupt,
-                       fmt::format("the chain database is inconsistent: its state (block {}) does "
-                                   "not match its head block {}",
-                                   state->number(), number));
-    }
-    for (uint64_t n = number - std::min(number, BLOCK_HASH_WINDOW); n < number; ++n) {
-        TRY(const auto hash, checked_read(*source, source->blocks.hash_of(n)));
-        if (!hash) {
-            return failure(
-                ChainError::corrupt,
-                fmt::format("the hash of block {} is missing from the chain database", n));
-        }
-        recent_hashes_.push_back(*hash);
-    }
-    advance(std::make_shared<const ExecutedBlock>(*std::move(block)), carried.value_or(0));
-    applied_index = applied.value_or(0);
-    return {};
-}
-
-/// A fetched state comes without blocks; the first one needs no fetching.
-Result<void, ChainFailure> Chain::Impl::complete_blocks(const ExecutedBlock& genesis) {
-    TRY(const auto begin, checked_read(*source, source->blocks.blocks_begin()));
-    TRY(const auto present, checked_read(*source, source->blocks.stored_block(0)));
-    TRY(const auto started_at, checked_read(*source, source->blocks.missing_history()));
-    source->blocks_begin = begin.value_or(0);
-    missing_history = started_at.value_or(0);
-    if (present) {
-        return {};
-    }
-    auto batch = source->kv->batch();
-    source->blocks.stage_block(batch, genesis, types::encode_block(*genesis.block));
-    if (auto written = source->kv->commit(batch); !written) {
-        return failure(written.error());
-    }
-    return {};
-}
-
-/// So that the next start need not read it whole.
-Result<void, ChainFailure> Chain::Impl::remember_document(const ChainOptions& options) {
-    const auto known = source->blocks.genesis_document();
-    if (!options.document || (known && *known == options.document->digest)) {
-        return {};
-    }
-    auto batch = source->kv->batch();
-    source->blocks.stage_genesis_document(batch, options.document->digest);
-    if (auto written = source->kv->commit(batch); !written) {
-        return failure(written.error());
-    }
-    return {};
-}
 
 /// What BLOCKHASH will say.
 Result<void, ChainFailure> Chain::Impl::prove_hashes() const {
@@ -385,9 +126,35 @@ execution::RootFunction Chain::Impl::root_function(const PendingPtr& parent, uin
         };
 }
 
+/// If `block` carries a rule change, checks it, adds it to `diff` and returns the new rules.
+Result<const types::ChainConfig*, BlockFault> Chain::Impl::record_rule_change(
+    const PendingPtr& parent, const Block& block, state::StateDiff& diff) {
+    const types::ChainConfig& config = config_after(parent);
+    const auto change = decode_rule_change(block.header.prev_randao);
+    if (!change || config.rule_set == types::RuleSet::ethereum) {
+        return nullptr;
+    }
+    const std::string obstacle =
+        block.transactions.empty()
+            ? rule_change_obstacle(config, moment_of(config, block.header), *change)
+            : "its block must have no transactions";
+    if (!obstacle.empty()) {
+        return Err(
+            BlockFault{.error = BlockError::header, .detail = "invalid rule change: " + obstacle});
+    }
+    const auto view = state_of(parent);
+    write_rule_change(*change, *view, diff);
+    if (view->failed()) {
+        return Err(BlockFault{.error = BlockError::state_unreadable});
+    }
+    std::vector<Hash> records = config.rule_changes;
+    records.push_back(block.header.prev_randao);
+    return make_config(std::move(records));
+}
+
 Result<PendingPtr, BlockFault> Chain::Impl::build(const PendingPtr& parent,
                                                   const BuildRequest& request) {
-    const types::ChainConfig& config = source->config;
+    const types::ChainConfig& config = config_after(parent);
     Block block;
     block.header = prepare_header(config, header_of(parent), hash_of(parent), request.header);
     const Rules rules = execution::rules_at(config, block.header.number, block.header.timestamp);
@@ -460,6 +227,7 @@ Result<PendingPtr, BlockFault> Chain::Impl::seal_up(const PendingPtr& parent, Bl
         executed->tx_hashes.push_back(candidate->hash);
         executed->senders.push_back(candidate->sender);
     }
+    TRY(const auto* const changed_config, record_rule_change(parent, block, outcome.diff));
     auto layer = state->compute_layer(parent ? layer_of(parent) : nullptr, block.header.number,
                                       outcome.diff);
     if (!layer) {
@@ -486,6 +254,7 @@ Result<PendingPtr, BlockFault> Chain::Impl::seal_up(const PendingPtr& parent, Bl
     pending->layer_ = *std::move(layer);
     pending->rights_ = permission::Rights::after(rights_after(parent), pending->diff_);
     pending->parent_ = parent && layer_of(parent) ? parent : nullptr;
+    pending->changed_config_ = changed_config;
     tell(request, BuildStep::sealed);
     return pending;
 }
@@ -522,8 +291,9 @@ Result<PendingPtr, BlockFault> Chain::Impl::verify(const PendingPtr& parent,
                                   header.number, to_hex0x(header.parent_hash),
                                   to_hex0x(hash_of(parent)))});
     }
-    TRY_VOID(check_header(source->config, header, header_of(parent)));
-    const Rules rules = execution::rules_at(source->config, header.number, header.timestamp);
+    const types::ChainConfig& config = config_after(parent);
+    TRY_VOID(check_header(config, header, header_of(parent)));
+    const Rules rules = execution::rules_at(config, header.number, header.timestamp);
     TRY_VOID(check_size(decoded.encoded->size(), rules));
     TRY_VOID(execution::check_body(block, decoded.transactions));
     const AncestorHashes hashes(*this, parent);
@@ -531,6 +301,7 @@ Result<PendingPtr, BlockFault> Chain::Impl::verify(const PendingPtr& parent,
     TRY_VOID(check_rights(parent, *view, decoded));
     TRY(auto outcome, execution::execute_block(*view, rules, block, decoded.senders, &hashes,
                                                root_function(parent, header.number), &code_cache));
+    TRY(const auto* const changed_config, record_rule_change(parent, block, outcome.diff));
     auto layer =
         state->compute_layer(parent ? layer_of(parent) : nullptr, header.number, outcome.diff);
     if (!layer) {
@@ -556,6 +327,7 @@ Result<PendingPtr, BlockFault> Chain::Impl::verify(const PendingPtr& parent,
     pending->layer_ = *std::move(layer);
     pending->rights_ = permission::Rights::after(rights_after(parent), pending->diff_);
     pending->parent_ = parent && layer_of(parent) ? parent : nullptr;
+    pending->changed_config_ = changed_config;
     return pending;
 }
 
@@ -579,6 +351,13 @@ Result<void, ChainFailure> Chain::Impl::commit(const PendingPtr& block, uint64_t
         return failure(staged.error());
     }
     source->blocks.stage_block(batch, *block->executed_, *block->encoded_);
+    const auto fork = fork_of_block(*source->config, block->header());
+    if (fork > passed_fork_) {
+        source->blocks.stage_passed_fork(batch, *fork);
+    }
+    if (block->changed_config_ != nullptr) {
+        source->blocks.stage_guarded_genesis(batch, genesis_hash);
+    }
     if (!waits) {
         source->blocks.stage_head(batch, *block->executed_, log_index);
         if (auto written = source->kv->commit(batch); !written) {
@@ -588,6 +367,10 @@ Result<void, ChainFailure> Chain::Impl::commit(const PendingPtr& block, uint64_t
     state->finish_commit(block->layer_);
     block->parent_.reset();
     rights = block->rights_;
+    passed_fork_ = std::max(passed_fork_, fork);
+    if (block->changed_config_ != nullptr) {
+        source->config = std::exchange(block->changed_config_, nullptr);
+    }
     advance(block->executed_, log_index);
     if (waits) {
         return {};
@@ -657,12 +440,19 @@ Result<std::unique_ptr<Chain>, ChainFailure> Chain::open(const ChainOptions& opt
 }
 
 const types::ChainConfig& Chain::config() const noexcept {
-    return impl_->source->config;
+    return *impl_->source->config;
 }
-void Chain::amend_rules(const types::ChainConfig& config) {
-    ASSERT(config.rule_set == impl_->source->config.rule_set);
-    ASSERT(config.chain_id == impl_->source->config.chain_id);
-    impl_->source->config = config;
+const types::ChainConfig& Chain::config_after(const PendingPtr& parent) const noexcept {
+    return impl_->config_after(parent);
+}
+const types::ChainConfig& Chain::genesis_config() const noexcept {
+    return impl_->source->genesis_config;
+}
+void Chain::amend_rules(const types::ChainConfig& amended) {
+    ASSERT(amended.rule_set == config().rule_set && amended.chain_id == config().chain_id);
+    ASSERT(amended.rule_changes.empty());
+    impl_->source->genesis_config = amended;
+    impl_->source->config = impl_->make_config(config().rule_changes);
 }
 const Hash& Chain::genesis_hash() const noexcept {
     return impl_->genesis_hash;
@@ -702,6 +492,12 @@ LogIndexer Chain::log_indexer() const {
 uint64_t Chain::log_index_blocks() const {
     return impl_->source->log_index.end().value_or(0);
 }
+bool Chain::sum_difficulties() const {
+    const uint64_t before = impl_->source->total_difficulty.blocks();
+    const auto current = view();
+    return !current->total_difficulty(current->head_number()) &&
+           impl_->source->total_difficulty.blocks() > before;
+}
 const database::KeyValueStore& Chain::store() const noexcept {
     return *impl_->source->kv;
 }
@@ -710,7 +506,8 @@ database::KeyValueStore& Chain::store() noexcept {
 }
 
 Rules Chain::next_rules(const PendingPtr& parent, uint64_t timestamp) const {
-    return execution::rules_at(config(), impl_->header_of(parent).number + 1, timestamp);
+    return execution::rules_at(config_after(parent), impl_->header_of(parent).number + 1,
+                               timestamp);
 }
 
 std::shared_ptr<permission::Rights> Chain::next_rights() const {

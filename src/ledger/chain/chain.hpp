@@ -35,6 +35,7 @@ enum class ChainError : uint8_t {
     corrupt,           ///< Records that do not add up.
     wrong_parent,      ///< Not a child of the head.
     in_use,            ///< Another process has the database open.
+    fork_dropped,      ///< The genesis file lacks a fork that the stored blocks have passed.
 };
 [[nodiscard]] std::string_view to_string(ChainError error) noexcept;
 
@@ -99,6 +100,8 @@ class PendingBlock {
     state::LayerPtr layer_;
     std::shared_ptr<permission::Rights> rights_;  ///< In blocks that follow on it.
     std::shared_ptr<const PendingBlock> parent_;  ///< Null for children of a committed block.
+    /// The rules with the change that this block records; null if it records none.
+    const types::ChainConfig* changed_config_ = nullptr;
 };
 using PendingPtr = std::shared_ptr<PendingBlock>;
 
@@ -175,14 +178,21 @@ class Chain {
     Chain& operator=(const Chain&) = delete;
     ~Chain();
 
+    /// Returns the rules of the genesis file with the changes that the ledger has recorded. Any
+    /// thread may call it, and the reference stays valid after a later change.
     [[nodiscard]] const types::ChainConfig& config() const noexcept;
+    /// Returns the rules for a child of `parent`, which is the head if null.
+    [[nodiscard]] const types::ChainConfig& config_after(const PendingPtr& parent) const noexcept;
+    /// Returns the rules of the genesis file alone.
+    [[nodiscard]] const types::ChainConfig& genesis_config() const noexcept;
     [[nodiscard]] const Hash& genesis_hash() const noexcept;
     /// What the genesis document makes.
     [[nodiscard]] const std::shared_ptr<const Block>& first_block() const noexcept;
     [[nodiscard]] std::shared_ptr<const ExecutedBlock> head() const noexcept;
     [[nodiscard]] uint64_t head_number() const noexcept { return head()->block->header.number; }
-    /// Changes what `config` says of blocks to come or of those that fit both ways: an import finds
-    /// out about the rules of a GoQuorum chain. Not while views are in use by other threads.
+    /// Changes what `genesis_config` says of blocks to come or of those that fit both ways: an
+    /// import finds out about the rules of a GoQuorum chain. Not while views are in use by other
+    /// threads.
     void amend_rules(const types::ChainConfig& config);
     /// Log index of the last entry applied, block or not; 0 on a fresh chain. Survives restarts.
     [[nodiscard]] uint64_t applied_index() const noexcept;
@@ -197,6 +207,9 @@ class Chain {
     [[nodiscard]] LogIndexer log_indexer() const;
     /// How many blocks are in that index; any thread.
     [[nodiscard]] uint64_t log_index_blocks() const;
+    /// Sums some more difficulties of a GoQuorum chain ahead of the requests for them. Returns true
+    /// if more headers are ready to be read. Any thread may call it.
+    [[nodiscard]] bool sum_difficulties() const;
 
     /// Rules of the child of `parent` (null: the head) at a time.
     [[nodiscard]] execution::Rules next_rules(const PendingPtr& parent, uint64_t timestamp) const;

@@ -17,6 +17,8 @@ std::string_view to_string(ChainError error) noexcept {
             return "corrupt chain data";
         case ChainError::wrong_parent:
             return "cannot add the block to the chain: its parent is not the chain's head block";
+        case ChainError::fork_dropped:
+            return "outdated genesis file";
         case ChainError::in_use:
             return "the chain database is in use by another process";
     }

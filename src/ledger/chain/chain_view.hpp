@@ -75,6 +75,11 @@ class ChainView {
     [[nodiscard]] virtual Found<uint64_t> number_of(const Hash& block_hash) const = 0;
     [[nodiscard]] virtual Found<Header> header(uint64_t number) const = 0;
     [[nodiscard]] virtual Found<Hash> hash_of(uint64_t number) const = 0;
+    /// Returns the sum of the difficulties up to a block, if the chain began under GoQuorum's rules
+    /// and the sum is known yet (total_difficulty.hpp).
+    [[nodiscard]] virtual std::optional<uint256> total_difficulty(uint64_t /*number*/) const {
+        return std::nullopt;
+    }
     /// Blocks that may have matching logs, in a step from `from` towards `to`, at most the head.
     [[nodiscard]] virtual LogCandidates log_candidates(uint64_t from, uint64_t to,
                                                        const LogQuery& query) const;

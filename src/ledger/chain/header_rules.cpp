@@ -1,5 +1,6 @@
 #include <common/base/hex.hpp>
 #include <ledger/chain/header_rules.hpp>
+#include <ledger/chain/rule_change.hpp>
 
 #include <fmt/core.h>
 
@@ -115,8 +116,11 @@ constexpr uint64_t QUORUM_GAS_LIMIT_DIVISOR = 4096;
     if (header.extra_data.size() > EXTRA_DATA_MAX) {
         return wrong("the block header has invalid extraData: extra data too long");
     }
-    if (!header.coinbase.is_zero() || !header.prev_randao.is_zero()) {
-        return wrong("the block header's coinbase and mixHash must be zero on this chain");
+    if (!header.coinbase.is_zero() ||
+        !(header.prev_randao.is_zero() || decode_rule_change(header.prev_randao))) {
+        return wrong(
+            "the block header's coinbase and mixHash must be zero on this chain, unless mixHash "
+            "is a rule change that this release knows");
     }
     TRY_VOID(check_no_work(header));
     TRY_VOID(check_presence(header, rules));
@@ -251,6 +255,7 @@ Header prepare_header(const ChainConfig& config, const Header& parent, const Has
     header.timestamp =
         std::max(choice.timestamp, parent_time(config, parent) + (equal_time_allowed ? 0 : 1));
     header.extra_data = choice.extra_data;
+    header.prev_randao = choice.rule_change;
     header.ommers_hash = types::EMPTY_OMMERS_HASH;
     header.transactions_root = types::EMPTY_TRIE_ROOT;
     header.receipts_root = types::EMPTY_TRIE_ROOT;

@@ -13,6 +13,7 @@ struct HeaderChoice {
     uint64_t gas_limit_aim = 0;      ///< 0: keep the parent's. Approached by the rule set's step.
     uint64_t gas_limit_ceiling = 0;  ///< Classic only: --miner.gaslimit; 0: GoQuorum's default.
     Bytes extra_data{};
+    Hash rule_change{};  ///< An encoded RuleChange for the block to record; zero for none.
 };
 
 /// Bytes of extraData at most: the seal of either rule set, with room.

@@ -95,6 +95,9 @@ Result<void, std::string> store_snapshot_anchor(const ViewSource& source,
     }
     source.blocks.stage_head(batch, head, 0);
     source.blocks.stage_genesis(batch, genesis_hash);
+    if (anchor.fork) {
+        source.blocks.stage_passed_fork(batch, *anchor.fork);
+    }
     source.blocks.stage_blocks_begin(batch, anchor.header.number);
     source.blocks.stage_missing_history(batch, anchor.header.number);
     if (const auto written = source.kv->commit(batch, database::Durability::synced); !written) {

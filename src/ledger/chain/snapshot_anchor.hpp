@@ -14,6 +14,8 @@ struct SnapshotAnchor {
     Header header;
     StoredBlock block;
     std::vector<Header> ancestors;
+    /// The block's result of fork_of_block(), if the snapshot's descriptor records it.
+    std::optional<evm::Fork> fork{};
 };
 
 /// Returns the encoded anchor for block `number`, which must not be above the head.

@@ -75,7 +75,9 @@ ViewSource::ViewSource(std::unique_ptr<database::KeyValueStore> kv_in, types::Ch
       blocks(*kv, BlockStore::first_column(),
              {.quorum_private = config_in.rule_set == types::RuleSet::classic}),
       log_index(*kv, BlockStore::log_index_column()),
-      config(std::move(config_in)),
+      genesis_config(std::move(config_in)),
+      configs{genesis_config},
+      config(&configs.front()),
       recent(recent_count, recent_bytes) {}
 
 StoredView::StoredView(std::shared_ptr<ViewSource> source,

@@ -4,9 +4,11 @@
 #include <ledger/chain/block_store.hpp>
 #include <ledger/chain/log_index.hpp>
 #include <ledger/chain/recent_blocks.hpp>
+#include <ledger/chain/total_difficulty.hpp>
 #include <ledger/state/store.hpp>
 
 #include <atomic>
+#include <deque>
 
 namespace otento::chain {
 
@@ -22,8 +24,15 @@ struct ViewSource {
     std::unique_ptr<database::KeyValueStore> kv;
     BlockStore blocks;
     LogIndex log_index;
-    types::ChainConfig config;
+    types::ChainConfig genesis_config;  ///< The rules of the genesis file.
+    /// Every version of the rules that was ever current or proposed, so that references stay valid.
+    /// Only the chain's thread uses the container.
+    std::deque<types::ChainConfig> configs;
+    /// The rules with the head's recorded changes. A change concerns only later blocks, so these
+    /// rules are also right for an older view.
+    std::atomic<const types::ChainConfig*> config;
     RecentBlocks recent;
+    TotalDifficulty total_difficulty;
     std::atomic<uint64_t> blocks_begin = 0;  ///< See ChainView; falls while others read.
     /// Set once the store has reported damage. Without it, a failed read is an error of the system,
     /// such as a lack of file descriptors.
@@ -38,7 +47,7 @@ class StoredView final : public ChainView {
                std::shared_ptr<const state::Snapshot> state, uint64_t applied_index,
                uint64_t missing_history);
 
-    [[nodiscard]] const types::ChainConfig& config() const override { return source_->config; }
+    [[nodiscard]] const types::ChainConfig& config() const override { return *source_->config; }
     [[nodiscard]] uint64_t head_number() const override { return head_->block->header.number; }
     [[nodiscard]] std::shared_ptr<const ExecutedBlock> head() const override { return head_; }
     [[nodiscard]] uint64_t blocks_begin() const override { return source_->blocks_begin; }
@@ -47,6 +56,10 @@ class StoredView final : public ChainView {
     [[nodiscard]] Found<uint64_t> number_of(const Hash& block_hash) const override;
     [[nodiscard]] Found<Header> header(uint64_t number) const override;
     [[nodiscard]] Found<Hash> hash_of(uint64_t number) const override;
+    [[nodiscard]] std::optional<uint256> total_difficulty(uint64_t number) const override {
+        return config().serves_as_goquorum() ? source_->total_difficulty.of(*this, number)
+                                             : std::nullopt;
+    }
     [[nodiscard]] LogCandidates log_candidates(uint64_t from, uint64_t to,
                                                const LogQuery& query) const override;
     [[nodiscard]] Result<void, ReadFault> visit_logs(uint64_t number, const LogQuery& query,

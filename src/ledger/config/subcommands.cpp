@@ -18,7 +18,9 @@ constexpr cli::Command COMMANDS[] = {
     {"audit", "--datadir DIR", "[FILE…]",
      "Verify the numbers, parent hashes, bodies and seals of the blocks in a data directory or in "
      "exported files"},
-    {"account new", "--datadir DIR", "", "Create an account and store its key in the keystore"},
+    {"account new", "--datadir DIR", "",
+     "Create an account and store its key in the keystore. It prints 'Address: {HEX}', as GoQuorum "
+     "did before 2.6"},
     {"account list", "--datadir DIR", "", "List the accounts in the keystore"},
     {"account import", "--datadir DIR", "KEYFILE",
      "Import a private key, given in hex in KEYFILE, into the keystore"},
@@ -35,6 +37,11 @@ constexpr cli::Command COMMANDS[] = {
     {"permission", "", "[ENDPOINT]",
      "Show the permissions on a permissioned chain and the change that awaits approval. ENDPOINT "
      "is HOST:PORT, a URL, an IPC socket or a data directory"},
+    {"fork status", "", "[ENDPOINT]", "Show a running cluster's rules and its scheduled fork"},
+    {"fork schedule", "--fork NAME --at TIME | --at-block N | --now", "[ENDPOINT]",
+     "Show what a fork, or the switch from GoQuorum's rules, will change, and with --confirm "
+     "schedule it for the whole cluster"},
+    {"fork cancel", "", "[ENDPOINT]", "Cancel the scheduled fork before it takes effect"},
     {"follow", "--from URL --datadir DIR", "",
      "Continuously copy the chain of a running GoQuorum network, verifying and executing every "
      "block"},
@@ -88,6 +95,9 @@ constexpr cli::Command COMMANDS[] = {
      .arguments = "SUBCOMMAND",
      .takes_program_flags = false,
      .rejection = "needs a subcommand: bench evm, bench block or bench calibrate"},
+    {.name = "fork",
+     .arguments = "SUBCOMMAND",
+     .rejection = "needs a subcommand: fork status, fork schedule or fork cancel"},
     {.name = "console",
      .rejection = "not supported; start the node, then run 'otento attach' in another terminal"},
     {.name = "js",

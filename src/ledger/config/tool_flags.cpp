@@ -69,7 +69,8 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     const Names followers = {"follow", "cutover"};
 
     add({"import", "audit", "status", "follow", "cutover", "archive", "archive head",
-         "archive verify", "restore", "statetest", "bench evm", "bench block"},
+         "archive verify", "restore", "statetest", "bench evm", "bench block", "fork status",
+         "fork schedule", "fork cancel"},
         {"json"}, {toggle, tool.json}, "Print results as JSON on standard output");
 
     add({"init"}, {"public-rules"}, {toggle, tool.public_rules},
@@ -120,6 +121,27 @@ void add_tool_flags(std::vector<Flag>& out, ToolOptions& tool) {
     add(followers, {"discard-later-blocks", "leave-behind"}, {toggle, tool.leave_behind},
         "Let 'otento cutover' succeed even if the GoQuorum node has blocks after the last block to "
         "migrate. Those blocks are not copied");
+
+    ForkOptions& fork = tool.schedule;
+    const Names schedulers = {"fork schedule"};
+    add(schedulers, {"fork"}, {word, fork.name},
+        "The fork to activate, such as osaka. A GoQuorum chain also switches to Otento's rules");
+    add(schedulers, {"at"},
+        {text, [&fork](std::string_view value) { return set_time(fork.time_ns, value); }},
+        "Activate the fork at this time, given as 2027-01-09T02:00:00Z or in Unix seconds");
+    add(schedulers, {"at-block"}, {number, fork.block},
+        "Activate the fork at this block. The switch from GoQuorum's rules and the forks up to "
+        "Paris start at a block");
+    add(schedulers, {"now"}, {toggle, fork.now}, "Activate the fork as soon as possible");
+    add(schedulers, {"seconds"}, {toggle, fork.seconds},
+        "At the switch from GoQuorum's rules, change timestamps from nanoseconds to seconds. This "
+        "breaks contracts that have stored a time");
+    add(schedulers, {"cap-gas"}, {toggle, fork.caps_gas},
+        "With Osaka, reject transactions whose gas limit is above 16,777,216, as Ethereum does");
+    add(schedulers, {"confirm"}, {toggle, fork.confirmed},
+        "Schedule the fork. Without this flag, the command only shows what would change");
+    add({"fork status", "fork schedule", "fork cancel"}, {"jwtsecret"}, {path, fork.jwt_secret},
+        "File with the operator secret, for an endpoint that requires an operator token");
 
     add({"recover"}, {"yes"}, {word, tool.yes},
         "Confirm the recovery without a prompt. The value must be the chain ID");

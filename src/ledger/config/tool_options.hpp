@@ -41,6 +41,18 @@ struct BenchOptions {
 };
 
 /// The values of all subcommand flags. tool_flags.cpp has the help text of each.
+/// The options of `otento fork`.
+struct ForkOptions {
+    std::string name;
+    std::optional<uint64_t> time_ns;
+    std::optional<uint64_t> block;
+    bool now = false;
+    bool seconds = false;
+    bool caps_gas = false;
+    bool confirmed = false;
+    std::string jwt_secret;  ///< The file with the secret that signs the operator token.
+};
+
 struct ToolOptions {
     bool json = false;
     std::string fork;  ///< Fork for tests and benchmarks; empty uses the forks in their files.
@@ -112,6 +124,7 @@ struct ToolOptions {
     std::vector<std::string> only;
     /// `statetest` skips files whose names contain one of these strings.
     std::vector<std::string> except;
+    ForkOptions schedule;
     BenchOptions bench;
     AttestOptions attest;
 };

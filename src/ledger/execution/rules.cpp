@@ -111,11 +111,16 @@ types::BlobParams default_blob_params(Fork fork) noexcept {
 }
 
 Rules rules_at(const types::ChainConfig& config, uint64_t number, uint64_t timestamp) noexcept {
+    return rules_at_second(config, number, timestamp / config.time_units_at(number));
+}
+
+Rules rules_at_second(const types::ChainConfig& config, uint64_t number,
+                      uint64_t seconds) noexcept {
     Rules rules;
     const types::RuleSet rule_set = config.rule_set_at(number);
     const Fork fork = rule_set == types::RuleSet::classic
                           ? classic_fork_at(config, number)
-                          : fork_at(config.forks_at(number), number, timestamp);
+                          : fork_at(config.forks_at(number), number, seconds);
     rules.evm.fork = fork;
     rules.evm.code_size_max = config.code_size_at(number);
     rules.chain_id = config.chain_id;
@@ -125,7 +130,7 @@ Rules rules_at(const types::ChainConfig& config, uint64_t number, uint64_t times
     }
     if (fork >= Fork::cancun) {
         for (const auto& params : config.blob_schedule) {
-            if (timestamp >= params.time) {
+            if (seconds >= params.time) {
                 rules.blob = params;
             }
         }

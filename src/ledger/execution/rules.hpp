@@ -40,7 +40,7 @@ struct Rules {
     [[nodiscard]] bool at_least(evm::Fork fork) const noexcept { return evm.fork >= fork; }
 };
 
-/// The latest fork active at a block: by number up to Paris, by time (the header's unit) from
+/// The latest fork active at a block: by number up to Paris, by time in seconds from
 /// Shanghai on.
 [[nodiscard]] evm::Fork fork_at(const types::ForkSchedule& forks, uint64_t number,
                                 uint64_t timestamp) noexcept;
@@ -55,6 +55,9 @@ struct Rules {
 /// Never fails: an incomplete schedule simply never activates its later forks.
 [[nodiscard]] Rules rules_at(const types::ChainConfig& config, uint64_t number,
                              uint64_t timestamp) noexcept;
+/// Returns the same for a time in Unix seconds, whatever unit the block's header has.
+[[nodiscard]] Rules rules_at_second(const types::ChainConfig& config, uint64_t number,
+                                    uint64_t seconds) noexcept;
 
 /// Block numbers and times at which the fork changes after genesis, distinct and ascending.
 [[nodiscard]] std::vector<uint64_t> fork_numbers(const types::ForkSchedule& forks);

@@ -105,6 +105,7 @@ struct ClassicOptions {
     std::optional<uint64_t> permission_block;  ///< qip714Block: the first with permissions.
     std::optional<uint64_t> switch_block;      ///< Otento's own rules from this block on.
     ForkSchedule switch_forks;                 ///< Forks that are active from switch_block on.
+    bool keeps_nanoseconds = false;            ///< Timestamps keep their unit after the switch.
     friend bool operator==(const ClassicOptions&, const ClassicOptions&) = default;
 };
 
@@ -136,6 +137,9 @@ struct ChainConfig {
     std::shared_ptr<const PermissionRules> permissions;
     /// Later values of `tx_size_max`, by ascending block. They do not affect a block's validity.
     std::vector<TxSizeStep> tx_size_steps = {};
+    /// The ledger's own records that the other fields include (chain/rule_change.hpp). The rules
+    /// of a genesis file have none.
+    std::vector<Hash> rule_changes = {};
 
     /// Rules of one block: classic before the switch, otento from it on.
     [[nodiscard]] RuleSet rule_set_at(uint64_t number) const noexcept {
@@ -169,9 +173,11 @@ struct ChainConfig {
     [[nodiscard]] bool free_gas_at(uint64_t number) const noexcept {
         return free_gas && rule_set_at(number) == RuleSet::otento;
     }
-    /// Units of a header's timestamp in a second: nanoseconds (classic) or seconds.
+    /// Units of a header's timestamp in a second: nanoseconds (classic, and after a switch that
+    /// keeps them) or seconds.
     [[nodiscard]] uint64_t time_units_at(uint64_t number) const noexcept {
-        return rule_set_at(number) == RuleSet::classic ? 1'000'000'000 : 1;
+        return rule_set_at(number) == RuleSet::classic || classic.keeps_nanoseconds ? 1'000'000'000
+                                                                                    : 1;
     }
 };
 

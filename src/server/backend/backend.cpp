@@ -331,6 +331,29 @@ void NodeBackend::change_membership(rpc::MembershipCall call,
         });
 }
 
+std::string NodeBackend::rule_change_objection() const {
+    if (const auto identity = options_.identity_notice()) {
+        return identity->reason;
+    }
+    const auto status = parts_.orderer.status();
+    for (const raft::Member& member : status->configuration.members) {
+        const auto understands = member.id == options_.raft_id
+                                     ? std::optional(p2p::FOLLOWS_RULE_CHANGES)
+                                     : parts_.network.understands(member.id);
+        if (!understands) {
+            return fmt::format(
+                "member {} is not connected, so its release is unknown; start it or remove it",
+                member.id);
+        }
+        if ((*understands & p2p::FOLLOWS_RULE_CHANGES) == 0) {
+            return fmt::format(
+                "member {} runs a release that cannot follow rule changes; upgrade it first",
+                member.id);
+        }
+    }
+    return {};
+}
+
 rpc::Readiness NodeBackend::readiness() const {
     auto damage = options_.chain_notice();
     const auto ledger = parts_.ledger.status();
@@ -346,7 +369,8 @@ rpc::Readiness NodeBackend::readiness() const {
                              .stalled_ms = parts_.orderer.stalled_ms(),
                              .non_member_reason = outside_reason(),
                              .raft_id = options_.raft_id,
-                             .missing_blocks = chain::missing_blocks(*parts_.chain.view())});
+                             .missing_blocks = chain::missing_blocks(*parts_.chain.view()),
+                             .history_problem = options_.history_notice()});
 }
 
 std::string NodeBackend::metrics() const {

@@ -28,6 +28,9 @@ struct BackendOptions {
     std::function<std::string()> replay_notice;
     /// Why the chain may not be the cluster's, or a warning about its rules; empty: neither.
     std::function<std::optional<rpc::Readiness>()> identity_notice;
+    /// Returns why the old blocks and states do not arrive, or an empty string.
+    std::function<std::string()> history_notice;
+    std::function<void(const Hash&)> request_rule_change;  ///< See rpc::Backend.
 };
 
 class NodeBackend final : public rpc::Backend {
@@ -83,6 +86,11 @@ class NodeBackend final : public rpc::Backend {
 
     void change_membership(rpc::MembershipCall call,
                            std::function<void(rpc::MembershipAnswer)> done) override;
+
+    [[nodiscard]] std::string rule_change_objection() const override;
+    void request_rule_change(const Hash& request) override {
+        options_.request_rule_change(request);
+    }
 
     [[nodiscard]] rpc::Readiness readiness() const override;
     [[nodiscard]] std::string metrics() const override;

@@ -35,19 +35,9 @@ Result<std::string, std::string> read_text(const std::string& path) {
     return text ? Result<std::string, std::string>(*std::move(text)) : Err(text.error().message);
 }
 
-/// Reads a JWT secret in geth's format: 32 bytes in hexadecimal.
 Result<jwt::Keys, std::string> read_secret(const std::string& path) {
-    TRY(std::string text, read_text(path));
-    const size_t from = text.find_first_not_of(" \t\n");
-    const size_t to = text.find_last_not_of(" \t\n");
-    const auto secret =
-        from == std::string::npos
-            ? std::nullopt
-            : fixed_from_hex<32>(std::string_view(text).substr(from, to + 1 - from));
-    if (!secret) {
-        return Err(path + ": the JWT secret must be 64 hexadecimal digits");
-    }
-    return jwt::Keys::shared_secret(Bytes(secret->begin(), secret->end()));
+    TRY(const Hash secret, read_jwt_secret(path));
+    return jwt::Keys::shared_secret(to_bytes(secret));
 }
 
 Result<void, std::string> make_secret(const std::string& path) {
@@ -123,6 +113,20 @@ Result<std::shared_ptr<net::TlsTerminator>, std::string> open_tls_terminator(
 }
 
 }  // namespace
+
+Result<Hash, std::string> read_jwt_secret(const std::string& path) {
+    TRY(std::string text, read_text(path));
+    const size_t from = text.find_first_not_of(" \t\n");
+    const size_t to = text.find_last_not_of(" \t\n");
+    const auto secret =
+        from == std::string::npos
+            ? std::nullopt
+            : fixed_from_hex<32>(std::string_view(text).substr(from, to + 1 - from));
+    if (!secret) {
+        return Err(path + ": the JWT secret must be 64 hexadecimal digits");
+    }
+    return *secret;
+}
 
 Result<OperatorAccess, std::string> open_operator_access(const config::OperatorPortOptions& options,
                                                          const std::string& secret_path,

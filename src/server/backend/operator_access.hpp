@@ -20,6 +20,9 @@ struct OperatorAccess {
     bool requires_certificate = false;
 };
 
+/// Reads a JWT secret in geth's format: 32 bytes in hexadecimal.
+[[nodiscard]] Result<Hash, std::string> read_jwt_secret(const std::string& path);
+
 /// Loads the certificates, keys and secrets that the options name. If they name no authentication
 /// method, it uses the JWT secret at `secret_path` and creates it if necessary, as geth does.
 /// @param clock  Must outlive the result.

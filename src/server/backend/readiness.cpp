@@ -129,6 +129,10 @@ rpc::Readiness assess_readiness(const ReadinessInputs& inputs) {
                                   inputs.missing_blocks);
         out.code = FETCHING_OLD_BLOCKS.name;
     }
+    if (!inputs.history_problem.empty()) {
+        out.reason += "; " + inputs.history_problem;
+        out.code = FETCHING_OLD_BLOCKS.name;
+    }
     if (inputs.identity) {
         out.reason += "; " + inputs.identity->reason;
         out.code = inputs.identity->code;

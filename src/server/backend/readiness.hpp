@@ -28,7 +28,8 @@ struct ReadinessInputs {
     uint64_t stalled_ms = 0;          ///< How long the orderer's thread has been stalled.
     std::string non_member_reason{};  ///< Why the node is not a member; empty if it may be one.
     uint64_t raft_id = 0;
-    uint64_t missing_blocks = 0;  ///< How many historical blocks are still to be fetched.
+    uint64_t missing_blocks = 0;    ///< How many historical blocks are still to be fetched.
+    std::string history_problem{};  ///< Why the missing history does not arrive; empty if it does.
 };
 
 /// Returns whether the member is ready, with the reason and its code from error_codes.hpp. If

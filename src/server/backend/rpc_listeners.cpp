@@ -81,8 +81,7 @@ rpc::Options RpcListeners::rpc_options(std::vector<std::string> modules) {
     out.allow_unprotected = options_.rpc_allow_unprotected;
     out.revert_reasons = revert_reasons_;
     out.permission_keys = permission_keys_;
-    // The fee cap does not apply on a chain with free gas.
-    out.tx_fee_cap_wei = parts_.free_gas ? uint256{} : options_.rpc_tx_fee_cap_wei;
+    out.tx_fee_cap_wei = options_.rpc_tx_fee_cap_wei;
     out.executor = [this](std::function<void()> task) {
         // If the queue is full, run the task here, which slows down the requesting client.
         auto shared = std::make_shared<std::function<void()>>(std::move(task));

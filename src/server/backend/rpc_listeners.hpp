@@ -28,7 +28,6 @@ class RpcListeners {
         Clock& clock;
         /// The threads that run JSON-RPC methods that may take a long time.
         runtime::TaskThreads& slow_calls;
-        bool free_gas = false;  ///< True if the chain charges no fees, so no fee cap applies.
         /// Returns why the network ports must reject all RPC calls at present, or an empty string.
         /// Health probes and IPC are exempt. Null if calls are never rejected.
         std::function<std::string()> rejection;

@@ -31,37 +31,6 @@ std::string member_table(jsonrpc::Value members) {
     return out;
 }
 
-void copy_members(jsonrpc::Value object, jsonrpc::Writer& out);
-
-void copy_value(jsonrpc::Value value, jsonrpc::Writer& out) {
-    if (value.is_string()) {
-        out.string(value.text());
-    } else if (value.is_object()) {
-        out.begin_object();
-        copy_members(value, out);
-        out.end_object();
-    } else if (value.is_array()) {
-        out.begin_array();
-        for (const jsonrpc::Value item : value) {
-            copy_value(item, out);
-        }
-        out.end_array();
-    } else {
-        out.raw(value.raw());
-    }
-}
-
-void copy_members(jsonrpc::Value object, jsonrpc::Writer& out) {
-    for (auto at = object.begin(); at != object.end(); ++at) {
-        // The writer does not escape keys, so skip any that would need it. Otento sends none.
-        const std::string_view name = at.key();
-        if (name.find_first_of("\"\\") == std::string_view::npos && printable(name) == name) {
-            out.key(name);
-            copy_value(*at, out);
-        }
-    }
-}
-
 }  // namespace
 
 StatusReport format_status(jsonrpc::Value status, jsonrpc::Value members) {
@@ -90,14 +59,19 @@ Result<StatusReport, std::string> fetch_status(const std::string& endpoint) {
     if (!status) {
         return Err(
             fmt::format("{}: {}; if the endpoint is an HTTP URL, the node's --http.api must "
-                        "include otento and raft",
+                        "include otento; its data directory always works as the endpoint",
                         response.endpoint, status.error()));
     }
     const auto members = jsonrpc::result_of(response.document.root(), "2");
-    if (!members) {
-        return Err(fmt::format("{}: {}", response.endpoint, members.error()));
+    if (members) {
+        return format_status(*status, *members);
     }
-    return format_status(*status, *members);
+    const auto none = jsonrpc::parse("[]");
+    StatusReport out = format_status(*status, none->root());
+    out.text +=
+        fmt::format("The members are not shown, because the node's --http.api lacks raft: {}\n",
+                    printable(members.error()));
+    return out;
 }
 
 }  // namespace otento::commands

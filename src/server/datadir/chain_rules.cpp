@@ -58,7 +58,11 @@ Hash rules_digest(const types::ChainConfig& config) {
             .string(bytes_of(rules->admin_role))
             .string(bytes_of(rules->organisation_role));
     }
-    return crypto::keccak256(out.end_list().end_list().take());
+    out.end_list();
+    if (config.classic.keeps_nanoseconds) {
+        out.uint(1);
+    }
+    return crypto::keccak256(out.end_list().take());
 }
 
 }  // namespace otento::datadir

@@ -3,6 +3,7 @@
 #include <common/base/logger.hpp>
 #include <common/crypto/secp256k1.hpp>
 #include <common/text/text_file.hpp>
+#include <ledger/chain/rule_change.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
 #include <ledger/config/node_key.hpp>
@@ -150,6 +151,7 @@ std::string text_of(const chain::ChainFailure& failure, const Datadir& datadir) 
                 "{0} has no chain: run 'otento --datadir {0} init GENESIS.json' first",
                 datadir.root);
         case ChainError::bad_genesis:
+        case ChainError::fork_dropped:
             return failure.detail;
         case ChainError::storage:
         case ChainError::corrupt:
@@ -167,6 +169,7 @@ StartError start_error_of(const chain::ChainFailure& failure, const Datadir& dat
             return {GENESIS_MISMATCH, std::move(text)};
         case chain::ChainError::no_genesis:
         case chain::ChainError::bad_genesis:
+        case chain::ChainError::fork_dropped:
             return {GENESIS_UNUSABLE, std::move(text)};
         case chain::ChainError::in_use:
             return {DATADIR_IN_USE, std::move(text)};
@@ -393,6 +396,11 @@ Result<std::unique_ptr<chain::Chain>, std::string> open_existing_chain(
     return open_chain(existing, datadir);
 }
 
+std::string genesis_change_problem(const types::ChainConfig& stored, const chain::Chain& chain) {
+    return rule_change_problem(chain::with_rule_changes(stored, chain.config().rule_changes),
+                               chain.config(), chain.head()->block->header);
+}
+
 std::string rule_change_problem(const types::ChainConfig& stored, const types::ChainConfig& wanted,
                                 const types::Header& head) {
     using types::ForkSchedule;
@@ -446,7 +454,8 @@ std::string rule_change_problem(const types::ChainConfig& stored, const types::C
     for (const Point& point : timed) {
         const uint64_t first =
             std::min(point.have.value_or(UINT64_MAX), point.want.value_or(UINT64_MAX));
-        if (ours_began && point.have != point.want && first <= head.timestamp) {
+        if (ours_began && point.have != point.want &&
+            first <= chain::moment_of(stored, head).seconds) {
             return mismatch(point.name, point.have, point.want);
         }
     }

@@ -85,5 +85,9 @@ struct OpenedChain {
 [[nodiscard]] std::string rule_change_problem(const types::ChainConfig& stored,
                                               const types::ChainConfig& wanted,
                                               const types::Header& head);
+/// Returns the same for a chain that was opened with a new genesis file in place of one with the
+/// rules `stored`. The ledger's own rule changes apply to both.
+[[nodiscard]] std::string genesis_change_problem(const types::ChainConfig& stored,
+                                                 const chain::Chain& chain);
 
 }  // namespace otento::datadir

@@ -24,7 +24,8 @@ void warn_of_switch(const types::ChainConfig& config, uint64_t head) {
     logger::warn("init",
                  "from block {} on, contracts see block.timestamp in seconds instead of "
                  "nanoseconds. A time lock, vesting plan or deadline that stored an earlier time "
-                 "will never end. The switch cannot be undone, so check your contracts before it",
+                 "will never end. The switch cannot be undone. To keep nanoseconds, remove "
+                 "switchBlock and use 'otento fork schedule'",
                  block);
     if (config.classic.switch_forks.osaka_time && !config.tx_gas_max) {
         logger::warn("init",
@@ -33,6 +34,21 @@ void warn_of_switch(const types::ChainConfig& config, uint64_t head) {
                      "config.otento.transactionGasLimit to the block gas limit",
                      block);
     }
+}
+
+/// Returns `detail`, preceded by geth's message for the first rule in which the new genesis file of
+/// `options` differs from the stored one.
+std::string describe_dropped_fork(chain::ChainOptions options, const Datadir& datadir,
+                                  const std::string& detail) {
+    const auto stored = config::load_genesis(datadir.genesis());
+    if (!stored) {
+        return detail;
+    }
+    const types::ChainConfig wanted = std::exchange(options.document->config, stored->config);
+    const auto opened = chain::Chain::open(options);
+    const std::string problem =
+        opened ? rule_change_problem(stored->config, wanted, (*opened)->head()->block->header) : "";
+    return problem.empty() ? detail : fmt::format("{}; {}", problem, detail);
 }
 
 }  // namespace
@@ -55,15 +71,21 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     const std::string document = config::print_genesis(*genesis);
     chain::ChainOptions wanted = chain_options(options, datadir, document_of(*genesis, document));
     wanted.state.flat_cache_bytes = wanted.state.trie_cache_bytes = 1 << 20;  // No block runs.
-    TRY(const auto chain, open_chain(wanted, datadir));
+    auto opened = chain::Chain::open(wanted);
+    if (!opened && opened.error().error == chain::ChainError::fork_dropped) {
+        return Err(describe_dropped_fork(std::move(wanted), datadir, opened.error().detail));
+    }
+    if (!opened) {
+        return Err(start_error_of(opened.error(), datadir).text);
+    }
+    const auto chain = *std::move(opened);
     std::error_code error;
     if (std::filesystem::exists(datadir.genesis(), error) && chain->head_number() != 0) {
         const auto stored = config::load_genesis(datadir.genesis());
         if (!stored) {
             return Err(stored.error().message);
         }
-        const std::string problem =
-            rule_change_problem(stored->config, genesis->config, chain->head()->block->header);
+        const std::string problem = genesis_change_problem(stored->config, *chain);
         if (!problem.empty()) {
             if (stored->config.chain_id != genesis->config.chain_id) {
                 return Err(problem);
@@ -78,7 +100,9 @@ Result<std::string, std::string> init_datadir(const config::NodeOptions& options
     if (chain->head_number() == 0) {  // Later blocks may have added administrators.
         permission_genesis::warn_of_few_administrators(genesis->config);
     }
-    warn_of_switch(genesis->config, chain->head_number());
+    if (chain->config().rule_changes.empty()) {
+        warn_of_switch(genesis->config, chain->head_number());
+    }
     TRY_VOID(keep_document(datadir, document));
     return to_hex0x(chain->genesis_hash());
 }

@@ -7,6 +7,7 @@
 #include <cluster/sync/state_fetch.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <ledger/chain/rule_change.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
 #include <server/datadir/chain_rules.hpp>
@@ -119,11 +120,14 @@ Result<void, std::string> ChainLoader::update_stored_genesis() {
         if (datadir::rules_digest(stored->config) == loaded.rules) {
             return {};
         }
-        const std::string problem = datadir::rule_change_problem(
-            stored->config, genesis.config, loaded.chain->head()->block->header);
+        const std::string problem = datadir::genesis_change_problem(stored->config, *loaded.chain);
         // Chains with different IDs can have the same genesis block, so only this check separates
-        // them.
-        if (!problem.empty() && stored->config.chain_id != genesis.config.chain_id) {
+        // them. A node whose rules fit the ledger's records has missed no fork.
+        const auto& records = loaded.chain->config().rule_changes;
+        const bool stored_is_confirmed =
+            !records.empty() && chain::conflict_with_records(stored->config, records).empty();
+        if (!problem.empty() &&
+            (stored_is_confirmed || stored->config.chain_id != genesis.config.chain_id)) {
             return Err(fmt::format("cannot use --genesis {}: {}", options.genesis, problem));
         }
         if (!problem.empty()) {
@@ -194,7 +198,7 @@ Result<void, datadir::StartError> load_chain(const config::NodeOptions& options,
                                              health::ChainHealth& health, LoadedChain& out) {
     ChainLoader loader{options, datadir, disk, health, out};
     TRY_VOID(loader.open());
-    out.rules = datadir::rules_digest(out.chain->config());
+    out.rules = datadir::rules_digest(out.chain->genesis_config());
     TRY_VOID(loader.update_stored_genesis());
     TRY_VOID(loader.check_against_log());
     logger::info("start", "3 storage: {}", datadir.chain());

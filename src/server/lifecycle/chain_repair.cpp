@@ -28,14 +28,18 @@ Result<void, std::string> ChainRepair::start() {
     };
     history_fetcher_ = std::make_unique<sync::HistoryFetcher>(
         parts_.chain,
-        sync::HistoryFetchOptions{.directory = parts_.datadir.history(),
-                                  .rebuilt_chain = parts_.datadir.rebuilt_chain(),
-                                  .chain = parts_.settings.chain_options(),
-                                  .archives = parts_.settings.archives(),
-                                  .members = members,
-                                  .on_chain_thread = [this](std::function<void()> task) {
-                                      parts_.ledger.post(std::move(task));
-                                  }});
+        sync::HistoryFetchOptions{
+            .directory = parts_.datadir.history(),
+            .rebuilt_chain = parts_.datadir.rebuilt_chain(),
+            .chain = parts_.settings.chain_options(),
+            .archives = parts_.settings.archives(),
+            .members = members,
+            .on_chain_thread =
+                [this](std::function<void()> task) { parts_.ledger.post(std::move(task)); },
+            .on_stalled =
+                [this](std::string problem) {
+                    history_problem_.set(std::make_shared<const std::string>(std::move(problem)));
+                }});
     block_fetcher_ = std::make_unique<sync::BlockFetcher>(
         std::move(missing), std::move(former), members,
         [history = history_fetcher_.get()] { return history->is_reading_archive(); });
@@ -145,6 +149,11 @@ std::optional<rpc::Readiness> ChainRepair::damage_notice() const {
         .ready = advice != nullptr,
         .reason = fmt::format("the chain's database is damaged ({}): {}", damage, remedy),
         .code = backend::DATABASE_DAMAGED.name};
+}
+
+std::string ChainRepair::history_notice() const {
+    const auto problem = history_problem_.get();
+    return problem ? *problem : std::string();
 }
 
 std::string ChainRepair::replay_notice() const {

@@ -57,6 +57,8 @@ class ChainRepair {
     /// Returns the error for RPC reads while the chain is being rebuilt from the Raft log, or an
     /// empty string if it is not.
     [[nodiscard]] std::string replay_notice() const;
+    /// Returns why the missing history does not arrive, or an empty string.
+    [[nodiscard]] std::string history_notice() const;
 
   private:
     void verify_database();
@@ -65,6 +67,7 @@ class ChainRepair {
 
     const Parts parts_;
     const raft::Index replay_until_;
+    Published<std::string> history_problem_;
     std::unique_ptr<sync::HistoryFetcher> history_fetcher_;
     std::unique_ptr<sync::BlockFetcher> block_fetcher_;
     /// Fetches a replacement for a damaged database; null unless that is in progress.

@@ -15,6 +15,7 @@ p2p::NetworkOptions PeerSettings::network_options() const {
     p2p::NetworkOptions out;
     out.understands |= crypto::uses_hints() ? p2p::TAKES_HINTS : 0;
     out.understands |= p2p::SHARES_SESSIONS | (options_.rpc_consistent ? p2p::ANNOUNCES_HEADS : 0);
+    out.understands |= p2p::FOLLOWS_RULE_CHANGES;
     out.secret_key = keys_.secret_key;
     out.network_id = network_id();
     out.genesis_hash = chain_.genesis_hash();

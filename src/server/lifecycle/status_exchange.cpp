@@ -1,6 +1,8 @@
 #include <server/lifecycle/status_exchange.hpp>
 
+#include <common/base/logger.hpp>
 #include <server/backend/error_codes.hpp>
+#include <server/datadir/chain_rules.hpp>
 
 #include <fmt/core.h>
 
@@ -29,13 +31,14 @@ p2p::News StatusExchange::own_status() {
         .head = view->head()->hash,
         .applied_index = view->applied_index(),
         .halted = parts_.ledger.status()->state == consensus::LedgerState::halted,
-        .rules = parts_.rules,
+        .rules = view->config().rule_changes.empty() ? parts_.rules
+                                                     : datadir::rules_digest(view->config()),
         .receipt_block = activity.receipt_block,
         .receipt_age_ms = activity.receipt_age_ms,
-        .poll_age_ms = activity.poll_age_ms};
-    if (status.awaited_block != 0) {
-        parts_.ledger.await_block(status.awaited_block);
-    }
+        .poll_age_ms = activity.poll_age_ms,
+        .genesis_rules = parts_.rules,
+        .rule_change = requested_change_.with([](const Hash& request) { return request; })};
+    forward_requests(status);
     return status;
 }
 
@@ -44,7 +47,17 @@ void StatusExchange::receive(uint64_t from, const p2p::News& status) {
     const uint64_t now_ms = parts_.clock.monotonic_ns() / NS_PER_MS;
     const auto own = parts_.orderer.status();
     agreement_.receive(from, status, now_ms);
-    if ((status.understands & p2p::ANNOUNCES_HEADS) != 0) {  // It serves behind a load balancer.
+    const bool consistent = (status.understands & p2p::ANNOUNCES_HEADS) != 0;
+    if (consistent == parts_.consistent) {
+        other_guarantees_.erase(from);
+    } else if (other_guarantees_.insert(from).second) {
+        logger::warn(
+            "node",
+            "member {} runs {} --rpc.consistent, unlike this node; a node without the flag "
+            "can give old results, so it must not share a load balancer with the others",
+            from, consistent ? "with" : "without");
+    }
+    if (consistent) {  // It serves behind a load balancer.
         parts_.confirmations.merge({.receipt_block = status.receipt_block,
                                     .receipt_age_ms = status.receipt_age_ms,
                                     .poll_age_ms = status.poll_age_ms});
@@ -52,9 +65,22 @@ void StatusExchange::receive(uint64_t from, const p2p::News& status) {
     if (own->configuration.is_voter(from)) {  // Learners cannot change the verdict.
         agreement_.compare(own_chain(), *own, now_ms);
     }
+    forward_requests(status);
+}
+
+/// Passes what a member's clients wait for to the ledger, which acts on it if this node leads.
+void StatusExchange::forward_requests(const p2p::News& status) {
     if (status.awaited_block != 0) {
         parts_.ledger.await_block(status.awaited_block);
     }
+    if (!status.rule_change.is_zero()) {
+        parts_.ledger.request_rule_change(status.rule_change);
+    }
+}
+
+void StatusExchange::request_rule_change(const Hash& request) {
+    requested_change_.with([&request](Hash& current) { current = request; });
+    forward_requests({.rule_change = request});
 }
 
 std::optional<rpc::Readiness> identity_notice(const GenerationWatch& generation,

@@ -12,6 +12,7 @@
 #include <server/runtime/ledger_host.hpp>
 
 #include <optional>
+#include <set>
 
 namespace otento::lifecycle {
 
@@ -27,7 +28,8 @@ class StatusExchange {
         runtime::LedgerHost& ledger;
         rpc::Confirmations& confirmations;
         health::AgreedClock& clock;
-        Hash rules;  ///< The digest of the local chain's consensus rules.
+        Hash rules;               ///< The digest of the rules in this node's genesis file.
+        bool consistent = false;  ///< True if this node has --rpc.consistent.
     };
 
     explicit StatusExchange(Parts parts) : parts_(parts) {}
@@ -36,14 +38,20 @@ class StatusExchange {
     [[nodiscard]] p2p::News own_status();
     /// Processes the status that member `from` has sent.
     void receive(uint64_t from, const p2p::News& status);
+    /// Sends a rule change to the leader with every status, until it is replaced by zero.
+    /// Thread-safe.
+    void request_rule_change(const Hash& request);
     /// Returns how this node's chain and rules differ from those of its peers. Thread-safe.
     [[nodiscard]] health::Disagreement disagreement() const { return agreement_.current(); }
 
   private:
     [[nodiscard]] health::OwnChain own_chain() const;
+    void forward_requests(const p2p::News& status);
 
     const Parts parts_;
     health::ChainAgreement agreement_;
+    Guarded<Hash> requested_change_;
+    std::set<uint64_t> other_guarantees_;  ///< The members whose --rpc.consistent differs.
 };
 
 /// Returns why this node cannot be sure that its chain is the cluster's, as a result for /readyz.

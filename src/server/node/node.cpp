@@ -427,8 +427,9 @@ StartResult Node::Components::open_ledger() {
 void Node::Components::create_lifecycle() {
     using lifecycle::AllowlistEnforcer, lifecycle::ChainRepair, lifecycle::GenerationWatch;
     using lifecycle::HealthMonitor, lifecycle::MemberRemoval, lifecycle::StatusExchange;
-    status_exchange = std::make_unique<StatusExchange>(StatusExchange::Parts{
-        chain(), *orderer, *ledger, confirmations, agreed_clock, loaded.rules});
+    status_exchange = std::make_unique<StatusExchange>(
+        StatusExchange::Parts{chain(), *orderer, *ledger, confirmations, agreed_clock, loaded.rules,
+                              options.rpc_consistent});
     health_monitor = std::make_unique<HealthMonitor>(
         HealthMonitor::Parts{chain(), *ledger, agreed_clock, *status_exchange, run_state});
     const auto on_excluded = [this] { removal->start_rejoining(); };
@@ -585,7 +586,10 @@ void Node::Components::create_member_backend() {
             .identity_notice =
                 [this] {
                     return lifecycle::identity_notice(*generation, *status_exchange, *cluster_join);
-                }},
+                },
+            .history_notice = [this] { return chain_repair->history_notice(); },
+            .request_rule_change =
+                [this](const Hash& request) { status_exchange->request_rule_change(request); }},
         backend::NodeBackend::Parts{chain(), pool_index, *admission, *relay, *orderer, *ledger,
                                     *network, *accounts, *attestation,
                                     options.rpc_consistent ? consistency.get() : nullptr});
@@ -621,9 +625,8 @@ StartResult Node::Components::start_rpc() {
             return options.removed_rejects ? member_backend->removed_reason() : std::string();
         };
     }
-    listeners = std::make_unique<backend::RpcListeners>(
-        backend::RpcListeners::Parts{options, served, *interests, clock, slow_rpc,
-                                     loaded.genesis.config.free_gas, std::move(rejection)});
+    listeners = std::make_unique<backend::RpcListeners>(backend::RpcListeners::Parts{
+        options, served, *interests, clock, slow_rpc, std::move(rejection)});
     return listeners->start(datadir.jwt_secret());
 }
 

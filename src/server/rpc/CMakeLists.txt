@@ -4,6 +4,7 @@ otento_module(rpc
   EXCEPTIONS
   SOURCES dispatcher.cpp result_stream.cpp discover.cpp operator_guard.cpp freshness.cpp http_gateway.cpp ${page_files} errors.cpp lookup.cpp overrides.cpp call_scene.cpp
     access_list_tracer.cpp simulation.cpp transfer_log.cpp log_filter.cpp block_waits.cpp member_waits.cpp members.cpp autopilot.cpp filters.cpp
+    fork_effects.cpp forks.cpp
     subscriptions.cpp session_query.cpp cluster_pool.cpp watched_range.cpp confirmations.cpp cluster_form.cpp
     call_timeout.cpp revert_reasons.cpp url.cpp submit.cpp fill.cpp signing.cpp local_accounts.cpp trace_config.cpp
     admin.cpp attestation.cpp debug.cpp debug_modified.cpp debug_state.cpp debug_trace.cpp eth_blocks.cpp eth_call.cpp eth_config.cpp eth_fees.cpp

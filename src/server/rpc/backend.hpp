@@ -180,6 +180,14 @@ class Backend {
     virtual void change_membership(MembershipCall call,
                                    std::function<void(MembershipAnswer)> done) = 0;
 
+    /// Returns why the cluster cannot take a new fork now, or an empty string if it can.
+    [[nodiscard]] virtual std::string rule_change_objection() const {
+        return "this node is not a member of the cluster yet";
+    }
+    /// Keeps asking the leader to record an encoded chain::RuleChange, until it is called with
+    /// zero.
+    virtual void request_rule_change(const Hash& /*request*/) {}
+
     [[nodiscard]] virtual Readiness readiness() const = 0;
     /// Prometheus text exposition.
     [[nodiscard]] virtual std::string metrics() const = 0;

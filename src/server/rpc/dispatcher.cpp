@@ -532,6 +532,7 @@ std::vector<Method> all_methods() {
     add_why_pending_methods(out);
     add_member_methods(out);
     add_autopilot_methods(out);
+    add_fork_methods(out);
     add_permission_list_methods(out);
     add_permission_change_methods(out);
     add_genesis_methods(out);

@@ -18,6 +18,11 @@ inline constexpr ErrorCode MEMBERSHIP_CHANGE_FAILED{
     "Read the error message, and call raft_cluster to see the current members before retrying, "
     "because a cluster change that timed out can still be committed."};
 
+inline constexpr ErrorCode RULE_CHANGE_FAILED{
+    "RULE_CHANGE_FAILED",
+    "A request to schedule or cancel a fork was rejected or was not recorded in time.",
+    "Read the error message, and call otento_forks to see the current schedule before retrying."};
+
 inline constexpr ErrorCode AUTOPILOT_UNAVAILABLE{
     "AUTOPILOT_UNAVAILABLE",
     "This node has no autopilot, because it is not a member or because etcd orders its blocks.",

@@ -19,7 +19,8 @@ void write_executed(Context& context, const chain::ExecutedBlock& block, bool fu
          .encoded_size = block.encoded_size,
          .time = context.time_of(block.block->header),
          .full = full,
-         .free_gas = context.view->config().free_gas_at(block.block->header.number)});
+         .free_gas = context.view->config().free_gas_at(block.block->header.number),
+         .total_difficulty = context.view->total_difficulty(block.block->header.number)});
 }
 
 void write_pending(const Context& context, bool full, Writer& out) {

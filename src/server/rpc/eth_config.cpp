@@ -1,6 +1,7 @@
 // Implements eth_config (EIP-7910), with which nodes compare their current and future fork rules,
 // and eth_capabilities, which tells clients how much history this node has.
 #include <common/base/hex.hpp>
+#include <ledger/chain/rule_change.hpp>
 #include <ledger/execution/rules.hpp>
 #include <ledger/execution/system_calls.hpp>
 #include <server/rpc/errors.hpp>
@@ -104,7 +105,7 @@ Bytes fork_id(const Schedule& schedule, uint64_t time) {
 /// Writes the EIP-7910 configuration that takes effect at `time`, where 0 means genesis.
 void write_rules(const Schedule& schedule, uint64_t time, Writer& out) {
     const types::ChainConfig& config = schedule.view.config();
-    const auto rules = execution::rules_at(config, schedule.number, time);
+    const auto rules = execution::rules_at_second(config, schedule.number, time);
     out.begin_object();
     out.key("activationTime").number(time);
     out.key("blobSchedule").begin_object();
@@ -129,7 +130,8 @@ void write_rules(const Schedule& schedule, uint64_t time, Writer& out) {
 
 Answer eth_config(Context& context, const Params&, Writer& out) {
     TRY(const Schedule schedule, schedule_of(*context.view));
-    const uint64_t now = context.view->head()->block->header.timestamp;
+    const uint64_t now =
+        chain::moment_of(context.view->config(), context.view->head()->block->header).seconds;
     const auto next = std::ranges::upper_bound(schedule.times, now);
     out.begin_object();
     out.key("current");

@@ -54,7 +54,8 @@ void eth_send_raw_transaction_sync(Context& context, const Params& params, Reply
         reply(Err(encoded ? timeout.error() : encoded.error()));
         return;
     }
-    if (const auto checked = check_submission(*encoded, context.options); !checked) {
+    if (const auto checked = check_submission(context.backend, *encoded, context.options);
+        !checked) {
         reply(Err(checked.error()));
         return;
     }

@@ -1,6 +1,7 @@
 // Implements the methods that supply a starting point for another node of the same chain:
 // otento_genesis returns the genesis file, and otento_getSnapshotPage a later state.
 #include <common/text/text_file.hpp>
+#include <ledger/chain/rule_change.hpp>
 #include <ledger/chain/snapshot_anchor.hpp>
 #include <ledger/config/datadir.hpp>
 #include <ledger/state/state_stream.hpp>
@@ -67,6 +68,13 @@ Result<void, Error> otento_get_snapshot_page(Context& context, const Params& par
     TRY(const auto page, read_snapshot_page(context, at, cursor));
     out.begin_object();
     out.key("data").data(page.records);
+    if (!cursor) {
+        TRY(const auto header, available(context.view->header(at.number)));
+        if (const auto fork = chain::fork_of_block(context.view->config(), *header)) {
+            out.key("fork").string(to_string(*fork));
+        }
+        out.key("ruleChanges").number(context.view->config().rule_changes.size());
+    }
     if (page.next) {
         Bytes next = to_bytes(page.next->account);
         if (page.next->slot) {

@@ -135,6 +135,7 @@ void add_state_dump_methods(std::vector<Method>& out);  ///< debug: listings of 
 void add_raft_methods(std::vector<Method>& out);
 void add_member_methods(std::vector<Method>& out);       ///< otento_members
 void add_autopilot_methods(std::vector<Method>& out);    ///< otento_autopilot and what it is told
+void add_fork_methods(std::vector<Method>& out);         ///< otento: the fork schedule
 void add_genesis_methods(std::vector<Method>& out);      ///< otento_genesis
 void add_attestation_methods(std::vector<Method>& out);  ///< otento: checkpoints and proofs
 void add_why_pending_methods(std::vector<Method>& out);  ///< otento_whyPending

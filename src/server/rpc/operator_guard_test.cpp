@@ -50,8 +50,9 @@ TEST(OperatorGuard, covers_every_method_that_changes_the_cluster) {
         const bool read_only = method.async == nullptr || method.name == "otento_members" ||
                                method.name == "otento_awaitBlock" ||
                                method.name == "otento_whyPending";
-        const bool changes_node = method.name == "otento_publishCheckpoint";
-        EXPECT_EQ(method.changes_cluster, changes_node || (of_cluster && !read_only))
+        const bool changes_synchronously =
+            method.name == "otento_publishCheckpoint" || method.name.ends_with("Fork");
+        EXPECT_EQ(method.changes_cluster, changes_synchronously || (of_cluster && !read_only))
             << method.name;
     }
 }

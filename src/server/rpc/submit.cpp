@@ -74,15 +74,18 @@ Result<void, Error> check_fee(BytesView encoded, const uint256& cap) {
 
 }  // namespace
 
-Result<void, Error> check_submission(BytesView encoded, const Options& options) {
+Result<void, Error> check_submission(const Backend& backend, BytesView encoded,
+                                     const Options& options) {
     if (!options.allow_unprotected && is_unprotected(encoded)) {
         return Err(server_error("only replay-protected (EIP-155) transactions allowed over RPC"));
     }
-    return check_fee(encoded, options.tx_fee_cap_wei);
+    auto checked = check_fee(encoded, options.tx_fee_cap_wei);
+    // The fee cap does not apply on a chain with free gas.
+    return checked || backend.view()->config().free_gas ? Result<void, Error>() : checked;
 }
 
 void submit(Backend& backend, const Options& options, Bytes encoded, Reply reply) {
-    if (const auto checked = check_submission(encoded, options); !checked) {
+    if (const auto checked = check_submission(backend, encoded, options); !checked) {
         reply(Err(checked.error()));
         return;
     }

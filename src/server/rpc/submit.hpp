@@ -7,7 +7,8 @@ namespace otento::rpc {
 
 /// Returns an error if the RPC options forbid the transaction: its fee exceeds the cap, or it has
 /// no replay protection. A transaction that does not decode passes, because the pool reports that.
-[[nodiscard]] Result<void, Error> check_submission(BytesView encoded, const Options& options);
+[[nodiscard]] Result<void, Error> check_submission(const Backend& backend, BytesView encoded,
+                                                   const Options& options);
 
 /// Replies with the hash, which says no more than that the transaction is in the pool.
 void submit(Backend& backend, const Options& options, Bytes encoded, Reply reply);

@@ -243,8 +243,8 @@ std::vector<types::RecoveredPtr> ConsistencyHost::recover(
         return tx != nullptr;
     });
     const auto view = parts_.chain.view();
-    const auto rules = execution::rules_at(view->config(), view->head_number() + 1,
-                                           parts_.clock.unix_ns() / NS_PER_SECOND);
+    const auto rules = execution::rules_at_second(view->config(), view->head_number() + 1,
+                                                  parts_.clock.unix_ns() / NS_PER_SECOND);
     // The relay has already limited their size.
     std::ranges::move(txpool::recover_many(copies, rules, SIZE_MAX), std::back_inserter(out));
     recovered_.clear();

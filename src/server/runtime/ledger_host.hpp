@@ -42,6 +42,10 @@ class LedgerHost final : public ordering::OrdererEvents {
     void hinted(Bytes frame);
     /// See consensus::Ledger::await_block.
     void await_block(uint64_t number);
+    /// See consensus::Ledger::request_rule_change.
+    void request_rule_change(const Hash& request) {
+        post([this, request] { ledger_.request_rule_change(request); });
+    }
     /// Runs `task` on the ledger thread, between two blocks. A full inbox drops the task.
     void post(std::function<void()> task) { (void)inbox_.try_push(Task{std::move(task)}); }
     [[nodiscard]] std::shared_ptr<const consensus::LedgerStatus> status() const {

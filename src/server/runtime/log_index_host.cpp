@@ -21,6 +21,9 @@ void LogIndexHost::run(const chain::Chain& chain) {
     chain::LogIndexer indexer = chain.log_indexer();
     uint64_t in_a_row = 0;
     while (!stop_.closed()) {
+        if (chain.sum_difficulties()) {
+            continue;
+        }
         const uint64_t head = chain.view()->head_number();
         const auto more = indexer.step(head);
         if (more && *more) {

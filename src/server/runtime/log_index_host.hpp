@@ -1,4 +1,5 @@
-// The thread that adds new blocks to the event log index that eth_getLogs uses.
+// The thread that adds new blocks to the event log index that eth_getLogs uses, and that sums the
+// difficulties of a GoQuorum chain.
 #pragma once
 
 #include <common/base/inbox.hpp>

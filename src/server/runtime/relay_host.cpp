@@ -290,8 +290,8 @@ bool RelayHost::is_committed(const Hash& hash) const {
 
 bool RelayHost::can_be_mined(const types::EncodedTransaction& tx) const {
     const auto view = chain_.view();
-    const auto rules = execution::rules_at(view->config(), view->head_number() + 1,
-                                           clock_.unix_ns() / NS_PER_SECOND);
+    const auto rules = execution::rules_at_second(view->config(), view->head_number() + 1,
+                                                  clock_.unix_ns() / NS_PER_SECOND);
     const auto taken = txpool::recover_many({&tx, 1}, rules, pool_limits_.tx_bytes);
     if (taken.empty()) {
         return false;

@@ -114,8 +114,8 @@ void TransactionAdmission::run() {
 
 void TransactionAdmission::recover_and_submit(std::span<Arrival> arrivals) {
     const auto view = parts_.chain.view();
-    const auto rules = execution::rules_at(view->config(), view->head_number() + 1,
-                                           parts_.clock.unix_ns() / NS_PER_SECOND);
+    const auto rules = execution::rules_at_second(view->config(), view->head_number() + 1,
+                                                  parts_.clock.unix_ns() / NS_PER_SECOND);
     std::vector<types::EncodedTransaction> encoded;
     encoded.reserve(arrivals.size());
     for (Arrival& arrival : arrivals) {

@@ -63,8 +63,8 @@ ToolResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chain
             .code = ARCHIVE_WRONG_CHAIN,
             .text = fmt::format(
                 "{} holds the archive of another chain (chain ID {}, genesis block {}) than the "
-                "source (chain ID {}, genesis block {}); choose another location",
-                store.name(), found.chain_id, to_hex0x(found.genesis), identity.chain_id,
+                "source (genesis block {}); choose another location",
+                store.name(), found.chain_id, to_hex0x(found.genesis),
                 to_hex0x(identity.genesis))});
     }
     Hash genesis_sha256;

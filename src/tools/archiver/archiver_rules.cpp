@@ -3,15 +3,33 @@
 #include <tools/archiver/archiver.hpp>
 
 #include <common/base/logger.hpp>
+#include <ledger/chain/rule_change.hpp>
+#include <ledger/config/genesis.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archiver/genesis_document.hpp>
+#include <tools/archiver/snapshot.hpp>
 
 namespace otento::archiver {
 namespace {
 
 /// How often the genesis document is fetched from a source that reports no digest of its rules.
 constexpr uint64_t RULES_POLL_INTERVAL_NS = 600 * NS_PER_SECOND;
+
+/// Returns the fork that the archive's newest block has under the rules `stored` but not `wanted`.
+ToolResult<std::optional<evm::Fork>> dropped_fork(archive::ObjectStore& store,
+                                                  const archive::Catalog& catalog,
+                                                  std::string_view stored,
+                                                  std::string_view wanted) {
+    const auto before = config::parse_genesis(stored, nullptr, archive::RULES_FILE);
+    const auto after = config::parse_genesis(wanted, nullptr, archive::RULES_FILE);
+    if (!before || !after || catalog.head().value_or(0) == 0) {
+        return std::optional<evm::Fork>();
+    }
+    TRY(const auto newest, read_snapshot_block(store, catalog, *catalog.head()));
+    const auto passed = chain::fork_of_block(before->config, newest.header);
+    return chain::fork_of_block(after->config, newest.header) < passed ? passed : std::nullopt;
+}
 
 }  // namespace
 
@@ -73,6 +91,20 @@ bool Archiver::record_rules(std::string_view text, const std::string& name) {
     }
     if (stored && *stored == document->rules) {
         return true;
+    }
+    if (stored && *stored) {
+        const auto dropped = dropped_fork(store_, writer_->catalog(), **stored, document->rules);
+        if (!dropped) {
+            fail(dropped.error());
+            return false;
+        }
+        if (*dropped) {
+            logger::warn("archive",
+                         "the archive keeps its chain rules, because {} lacks the fork {}, which "
+                         "archived blocks have passed. Give that node the current genesis file",
+                         name, to_string(**dropped));
+            return true;
+        }
     }
     const auto written =
         store_.replace(archive::RULES_FILE, bytes_of(archive::print_rules_file(document->rules)));

@@ -106,6 +106,11 @@ class ArchiverRulesTest : public ArchiverTest {
   protected:
     static constexpr uint64_t FORK_TIME = 4'000'000'000;
 
+    ArchiverRulesTest() {
+        types::Genesis genesis = chain::testing::genesis();
+        genesis.config.forks.osaka_time.reset();
+        one.genesis = two.genesis = config::print_genesis(genesis);
+    }
     static void schedule_fork(NodeScript& node) {
         types::Genesis genesis = chain::testing::genesis();
         genesis.config.forks.osaka_time = FORK_TIME;
@@ -325,7 +330,7 @@ TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     one.down = true;
     EXPECT_EQ(run(mixed, 320).state, State::failed);
     EXPECT_EQ(mixed.status().code, archive::ARCHIVE_WRONG_CHAIN);
-    EXPECT_NE(mixed.status().text.find("two has another genesis block"), std::string::npos);
+    EXPECT_NE(mixed.status().text.find("two belongs to another ledger"), std::string::npos);
     // This source serves a genesis document that does not match its chain.
     store.files.clear();
     two.blocks = one.blocks;

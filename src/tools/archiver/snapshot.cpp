@@ -17,6 +17,8 @@ namespace otento::archiver {
 namespace {
 
 constexpr uint64_t SNAPSHOT_FORMAT = 1;
+/// The same content. Releases that would ignore the state's rule changes reject this number.
+constexpr uint64_t SNAPSHOT_FORMAT_WITH_RULE_CHANGES = 2;
 constexpr size_t SNAPSHOT_NUMBER_DIGITS = 12;
 
 Err<ToolError> snapshot_damage(const archive::ObjectStore& store, uint64_t number,
@@ -31,10 +33,14 @@ Err<ToolError> snapshot_damage(const archive::ObjectStore& store, uint64_t numbe
 std::string print_descriptor(const SnapshotDescriptor& descriptor) {
     jsonrpc::Writer out;
     out.begin_object();
-    out.key("format").number(SNAPSHOT_FORMAT);
+    out.key("format").number(descriptor.has_rule_changes ? SNAPSHOT_FORMAT_WITH_RULE_CHANGES
+                                                         : SNAPSHOT_FORMAT);
     out.key("number").number(descriptor.number);
     out.key("bytes").number(descriptor.bytes);
     out.key("blockBytes").number(descriptor.block_bytes);
+    if (descriptor.fork) {
+        out.key("fork").string(to_string(*descriptor.fork));
+    }
     out.key("parts").begin_array();
     for (const Hash& sha256 : descriptor.parts) {
         out.string(to_hex(sha256));
@@ -45,13 +51,16 @@ std::string print_descriptor(const SnapshotDescriptor& descriptor) {
 
 std::optional<SnapshotDescriptor> parse_descriptor(std::string_view json) {
     const auto document = jsonrpc::parse(std::string(json));
-    if (!document || jsonrpc::number_of<uint64_t>(document->root(), "format") != SNAPSHOT_FORMAT) {
+    const uint64_t format = document ? jsonrpc::number_of<uint64_t>(document->root(), "format") : 0;
+    if (format != SNAPSHOT_FORMAT && format != SNAPSHOT_FORMAT_WITH_RULE_CHANGES) {
         return std::nullopt;
     }
     const jsonrpc::Value root = document->root();
     SnapshotDescriptor out{.number = jsonrpc::number_of<uint64_t>(root, "number"),
                            .bytes = jsonrpc::number_of<uint64_t>(root, "bytes"),
-                           .block_bytes = jsonrpc::number_of<uint64_t>(root, "blockBytes")};
+                           .block_bytes = jsonrpc::number_of<uint64_t>(root, "blockBytes"),
+                           .fork = evm::fork_from_name(jsonrpc::text_of(root, "fork")),
+                           .has_rule_changes = format == SNAPSHOT_FORMAT_WITH_RULE_CHANGES};
     for (const jsonrpc::Value part : jsonrpc::elements_of(root, "parts")) {
         const auto sha256 = part.is_string() ? fixed_from_hex<32>(part.text()) : std::nullopt;
         if (!sha256) {
@@ -171,6 +180,7 @@ ToolResult<chain::SnapshotAnchor> read_snapshot(archive::ObjectStore& store,
     if (!anchor) {
         return snapshot_damage(store, number, anchor.error());
     }
+    anchor->fork = descriptor.fork;
     return *std::move(anchor);
 }
 

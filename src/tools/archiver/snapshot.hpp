@@ -23,7 +23,9 @@ struct SnapshotDescriptor {
     uint64_t bytes = 0;   ///< Total size of the parts.
     /// Total size of the archive's block files up to that block, which times the next snapshot.
     uint64_t block_bytes = 0;
-    std::vector<Hash> parts = {};  ///< The SHA-256 checksum of each part, in order.
+    std::vector<Hash> parts = {};        ///< The SHA-256 checksum of each part, in order.
+    std::optional<evm::Fork> fork = {};  ///< See chain::SnapshotAnchor.
+    bool has_rule_changes = false;       ///< Whether the ledger had recorded a rule change.
     friend bool operator==(const SnapshotDescriptor&, const SnapshotDescriptor&) = default;
 };
 

@@ -31,6 +31,10 @@ class SnapshotUpload {
             }
             TRY_VOID(with_code(follow::SOURCE_INCONSISTENT, checker_.add(page.data)));
             append(part, page.data);
+            if (!cursor) {
+                descriptor_.fork = evm::fork_from_name(page.fork);
+                descriptor_.has_rule_changes = page.rule_changes != 0;
+            }
             if (!cursor || !page.next || part.size() >= SNAPSHOT_PART_BYTES) {
                 TRY_VOID(write_part(std::exchange(part, {})));
             }

@@ -16,6 +16,24 @@ ToolResult<std::optional<std::string>> read_archive_checkpoint(archive::ObjectSt
     return content ? std::optional(std::string(as_text(*content))) : std::nullopt;
 }
 
+ToolResult<std::vector<tlog::TreeHead>> read_earlier_checkpoints(archive::ObjectStore& store,
+                                                                 std::string_view origin) {
+    constexpr size_t READS_MAX = 1'000;
+    TRY(auto files, store.list(CHECKPOINTS_FOLDER));
+    std::ranges::sort(files, std::greater{}, [](const archive::StoredFile& file) {
+        return std::pair(file.name.size(), std::string_view(file.name));
+    });
+    std::vector<tlog::TreeHead> out;
+    for (size_t i = 0; i < files.size(); i += (files.size() + READS_MAX - 1) / READS_MAX) {
+        TRY(const auto content, store.read(files[i].name));
+        const auto checkpoint = content ? checkpoint_in(as_text(*content)) : std::nullopt;
+        if (checkpoint && checkpoint->origin == origin) {
+            out.push_back(checkpoint->tree);
+        }
+    }
+    return out;
+}
+
 ToolResult<std::string> read_checkpoint_file(const std::string& path) {
     auto content = text::read_text_file(path, tlog::PROOF_BYTES_MAX);
     if (!content) {

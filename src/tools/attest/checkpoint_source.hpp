@@ -19,6 +19,11 @@ inline constexpr const char* CHECKPOINTS_FOLDER = "checkpoints";
 [[nodiscard]] ToolResult<std::optional<std::string>> read_archive_checkpoint(
     archive::ObjectStore& store);
 
+/// Returns the archive's earlier checkpoints of the log `origin`: all of them, or 1,000 that are
+/// spread evenly. Verifies no signature.
+[[nodiscard]] ToolResult<std::vector<tlog::TreeHead>> read_earlier_checkpoints(
+    archive::ObjectStore& store, std::string_view origin);
+
 /// Returns the signed checkpoint in a checkpoint file or in a proof file. Verifies no signature.
 [[nodiscard]] ToolResult<std::string> read_checkpoint_file(const std::string& path);
 

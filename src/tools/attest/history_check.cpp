@@ -52,6 +52,10 @@ void HistoryCheck::compare() {
         compare_with(kept, "the checkpoint in --since");
     }
     compare_with(attested_, "the attested checkpoint");
+    if (const auto stored = stored_.find(size()); stored != stored_.end()) {
+        compare_with({.size = size(), .root = stored->second},
+                     fmt::format("its own file checkpoints/{}", size()));
+    }
 }
 
 uint64_t HistoryCheck::kept_size() const noexcept {

@@ -4,6 +4,8 @@
 
 #include <tools/proof/attestation.hpp>
 
+#include <map>
+
 namespace otento::attest {
 
 /// What an auditor demands of a history.
@@ -30,6 +32,8 @@ class HistoryCheck {
 
     /// Sets the attested tree that the blocks must form. Its size must be at least size().
     void expect(const tlog::TreeHead& attested);
+    /// Adds a checkpoint from the archive's own folder, which the blocks must not contradict.
+    void compare_also(const tlog::TreeHead& stored) { stored_[stored.size] = stored.root; }
     /// Adds the hash of block number size(). The caller must have computed it from the header.
     void add(const Hash& block_hash);
 
@@ -48,6 +52,7 @@ class HistoryCheck {
 
     std::string subject_;
     std::vector<tlog::TreeHead> since_;
+    std::map<uint64_t, Hash> stored_;  ///< Roots by size.
     tlog::TreeHead attested_;
     tlog::RootBuilder tree_;
     std::optional<ToolError> mismatch_;

@@ -178,7 +178,7 @@ Result<chain::PendingPtr, execution::BlockFault> Follower::execute(
     if (executed || !migrate::may_be_rules(executed.error())) {
         return executed;
     }
-    const types::ChainConfig before = chain_.config();
+    const types::ChainConfig before = chain_.genesis_config();
     for (const auto& candidate : migrate::rule_candidates(before, block.block->header.number)) {
         chain_.amend_rules(candidate.config);
         auto otherwise = chain_.verify(nullptr, block);

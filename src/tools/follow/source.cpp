@@ -406,7 +406,10 @@ Result<SnapshotPage, SourceFailure> Source::snapshot_page(uint64_t number,
     if (!data) {
         return Err(refused(fmt::format("{}: the snapshot page has no data", endpoint())));
     }
-    return SnapshotPage{.data = *std::move(data), .next = hex_field("next")};
+    return SnapshotPage{.data = *std::move(data),
+                        .next = hex_field("next"),
+                        .fork = std::string(jsonrpc::text_of(*result, "fork")),
+                        .rule_changes = jsonrpc::number_of<uint64_t>(*result, "ruleChanges")};
 }
 
 }  // namespace otento::follow

@@ -60,6 +60,9 @@ struct SourceHead {
 struct SnapshotPage {
     Bytes data;
     std::optional<Bytes> next;  ///< The cursor of the next page; empty after the last one.
+    /// On the first page, the fork of a block under Otento's rules. Earlier releases send none.
+    std::string fork = {};
+    uint64_t rule_changes = 0;  ///< On the first page, how many the ledger has recorded.
 };
 
 /// One thread.

@@ -305,7 +305,7 @@ class Importer {
             return false;
         }
         if (options_.rules_are_new && progress_.imported == 0 && options_.rules_found) {
-            if (const auto kept = options_.rules_found(chain_.config(), {}); !kept) {
+            if (const auto kept = options_.rules_found(chain_.genesis_config(), {}); !kept) {
                 code_ = tool_error::TOOL_STORAGE_FAILED;
                 fail(held.place, kept.error());
                 return false;
@@ -409,7 +409,7 @@ class Importer {
 
     Result<chain::PendingPtr, BlockFault> verify_otherwise(const DecodedBlock& decoded,
                                                            std::string& problem) {
-        const types::ChainConfig before = chain_.config();
+        const types::ChainConfig before = chain_.genesis_config();
         Result<chain::PendingPtr, BlockFault> out = chain::PendingPtr{};
         for (const RuleCandidate& candidate :
              rule_candidates(before, decoded.block->header.number)) {

@@ -98,7 +98,9 @@ the node reports an unknown key and ignores it.`,
     ...SECTIONS.flatMap(({ title, introduction, keys }) => [`## ${title}`, introduction,
         table(['Key', 'Description'], Object.entries(keys).map(([names, description]) => [codes(names.split(' ')), description]))]),
     '## Forks', `These keys of \`config\` schedule forks. A new chain that schedules none starts with \`${defaultFork}\` and all earlier forks. A GoQuorum chain
-ignores the forks after Berlin, as GoQuorum does. \`bpo1Time\` to \`bpo9Time\` schedule the blob limits of the same name in \`blobSchedule\`.`,
+ignores the forks after Berlin, as GoQuorum does. \`bpo1Time\` to \`bpo9Time\` schedule the blob limits of the same name in \`blobSchedule\`.
+[\`otento fork schedule\`](../how-to/schedule-a-fork.md) activates a fork without changing this file. Under Otento's rules, the system contracts
+of EIP-2935 and EIP-4788 are absent, and \`block.prevrandao\` is 0.`,
     table(['Key', 'Name for `config.otento.fork`', 'Value'],
         forks.map(([, key, name, byTime]) => [`\`${key}\``, name && `\`${name}\``, byTime === 'true' ? 'Unix time in seconds' : 'Block number'])),
     '## Ignored keys', `These keys of \`config\` have no effect on an Otento or GoQuorum chain, and the node does not report them: ${codes(ignored)}.`);
