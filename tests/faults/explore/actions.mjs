@@ -3,6 +3,7 @@ import { dataActions } from './data-actions.mjs';
 import { memberActions } from './member-actions.mjs';
 import { orderingActions } from './ordering-actions.mjs';
 import { processActions } from './process-actions.mjs';
+import { ruleActions } from './rule-actions.mjs';
 
 /**
  * @typedef {object} Action
@@ -14,4 +15,4 @@ import { processActions } from './process-actions.mjs';
  */
 
 /** @type {Record<string, Action>} */
-export const actions = { ...processActions, ...memberActions, ...dataActions, ...orderingActions };
+export const actions = { ...processActions, ...memberActions, ...dataActions, ...orderingActions, ...ruleActions };

@@ -63,7 +63,7 @@ export class Cluster {
         }
         const accounts = [ADMINISTRATOR, ...SENDERS].map((account) => account.address);
         const permissions = { nwAdminOrg: ORGANISATION, accounts, nodes: this.members.map((node) => node.enode) };
-        const otento = { freeGas: true, ...(this.permissionsOnLedger && { permissions }) };
+        const otento = { freeGas: true, fork: 'prague', ...(this.permissionsOnLedger && { permissions }) };
         writeFileSync(this.genesis, JSON.stringify({ config: { chainId: CHAIN_ID, otento }, difficulty: '0x0', gasLimit: '0xb2d05e00', alloc: {} }));
     }
 
@@ -90,7 +90,7 @@ export class Cluster {
      * @param {string[]} [extraFlags]  Flags for this start only.
      */
     start(node, extraFlags = []) {
-        const { pruned, joinToken } = this.configuration;
+        const { pruned, joinToken, snapshots } = this.configuration;
         this.writeNodeLists();
         node.start([
             '--http.api', 'eth,raft,otento,personal,quorumPermission', '--allow-insecure-unlock', '--lightkdf', '--confirmations', '0',
@@ -99,6 +99,7 @@ export class Cluster {
                 : ['--bootstrap-expect', `${INITIAL_SIZE}`, ...node.contacts.flatMap((contact) => ['--join', contact])]),
             ...(joinToken ? ['--join-token', 'secret', '--accept-join-token', 'secret'] : []),
             ...(pruned ? ['--history', '16', '--raftlogkeep', '20'] : []),
+            ...(snapshots && node.program === this.program ? ['--statesync.blocks', '0', '--statesync.history', '0'] : []),
             ...(this.permissionsInFile ? ['--permissioned'] : []),
             ...extraFlags,
         ]);

@@ -2,7 +2,6 @@
 import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { address } from '../network.mjs';
 import { CHAIN_ID, INITIAL_SIZE, Violation } from './cluster.mjs';
 
 /** How long the machines of a replaced cluster run again. */
@@ -16,7 +15,8 @@ const OLD_MACHINES_MS = 4000;
 export async function runArchiver(operator, mode) {
     const { cluster } = operator;
     await operator.insist(`otento archive ${mode}`, (leader) =>
-        cluster.otento(['archive', mode, '--from', `http://${address(leader.host)}:8545`, '--to', cluster.archive]));
+        cluster.otento(['archive', mode, '--from', leader.url, '--to', cluster.archive,
+            ...(cluster.configuration.snapshots && mode === '--once' ? ['--snapshot-bytes', '1'] : [])]));
     const { number, hash } = JSON.parse(await cluster.otento(['archive', 'head', cluster.archive, '--json']));
     operator.observer.compare('the archive', { number, hash });
     operator.archivedHead = number;
@@ -58,7 +58,11 @@ async function resume(operator, random, oldMachines) {
             throw new Violation(`${node.name} of the replaced cluster is ready`);
         }
     }
-    await Promise.all(oldMachines.map((node) => node.stop('SIGKILL')));
+    // Those that have joined may vote by now, so stopping them together could take away the majority.
+    for (const node of oldMachines) {
+        await operator.insist(`removing ${node.name}`, (current) => operator.removeMember(current, node));
+        await node.stop('SIGKILL');
+    }
     await operator.converge();
 }
 
@@ -84,7 +88,7 @@ async function damageArchive(operator, random) {
     rmSync(join(folder, name));
     const datadir = join(cluster.folder, 'trial');
     rmSync(datadir, { recursive: true, force: true });
-    const { succeeded } = await cluster.tryOtento(['restore', '--from', cluster.archive, '--datadir', datadir]);
+    const { succeeded } = await cluster.tryOtento(['restore', '--from', cluster.archive, '--datadir', datadir, '--execute-all']);
     if (succeeded) throw new Violation(`otento restore succeeds although ${name} is missing`);
     await runArchiver(operator, '--repair');
 }

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CANNOT_RUN, deleteData, endRuns, findMissingRequirement, runIsolated } from '../isolation.mjs';
 import { actions } from './actions.mjs';
+import { fleetActions } from './fleet-actions.mjs';
 import { describeConfiguration, drawPlan, formatSteps, parseSteps, shorten } from './plan.mjs';
 
 /** @typedef {import('./plan.mjs').Step} Step */
@@ -25,7 +26,7 @@ It needs root, and a run takes about 30 seconds.
 The exit code is 0 if all runs pass, 1 if one fails, and ${CANNOT_RUN} if this machine cannot run them.
 
 Actions:
-${Object.entries(actions).map(([name, { about }]) => `  ${name.padEnd(13)}${about}`).join('\n')}`;
+${Object.entries({ ...actions, ...fleetActions }).map(([name, { about }]) => `  ${name.padEnd(15)}${about}`).join('\n')}`;
 
 let interrupted = false;
 
@@ -53,7 +54,8 @@ function readOptions(args) {
 async function explore(seed, options) {
     const { otento, previous } = options;
     const plan = drawPlan(seed);
-    const configuration = { ...plan.configuration, previousRelease: plan.configuration.previousRelease && previous !== '' };
+    const fleet = options.steps?.every(({ action }) => action in fleetActions) ?? plan.configuration.fleet;
+    const configuration = { ...plan.configuration, fleet, previousRelease: plan.configuration.previousRelease && previous !== '' };
     /**
      * @param {Step[]} steps
      * @param {string} folder
@@ -63,7 +65,7 @@ async function explore(seed, options) {
     const attempt = (steps, folder, toTerminal) => {
         /** @type {import('./run.mjs').Run} */
         const run = { folder, otento, previous, configuration, steps };
-        return runIsolated(join(import.meta.dirname, 'run.mjs'), run, toTerminal);
+        return runIsolated(join(import.meta.dirname, configuration.fleet ? 'fleet-run.mjs' : 'run.mjs'), run, toTerminal);
     };
     const folder = join(options.runs, `explore-${seed}`);
     const steps = options.steps ?? plan.steps;

@@ -39,6 +39,15 @@ async function addNode(operator, random) {
     }
 }
 
+/** Checks that a backup from a removed node is complete if it reports success. @param {Operator} operator @param {Node} node */
+async function checkBackupFrom({ cluster, observer }, node) {
+    const archive = `${node.datadir}.archive`;
+    const { head } = observer;
+    const { succeeded } = await cluster.tryOtento(['archive', '--once', '--from', node.url, '--to', archive]);
+    const archived = succeeded ? Number(await cluster.otento(['archive', 'head', archive])) : head;
+    if (archived < head) throw new Violation(`a backup from the removed ${node.name} succeeds with block ${archived} of ${head}`);
+}
+
 /** Removes a member and checks that it stays out, although it may have the join token. @param {Operator} operator @param {Node} node */
 async function removeNode(operator, node) {
     const { cluster } = operator;
@@ -54,6 +63,7 @@ async function removeNode(operator, node) {
         const leader = await operator.currentLeader();
         const entry = leader && await operator.findEntry(leader, node).catch(() => null);
         if (entry) throw new Violation(`${node.name} was removed, but is a member again with Raft ID ${entry.raftId}`);
+        await checkBackupFrom(operator, node);
     }
     await node.stop('SIGTERM');
 }

@@ -45,6 +45,7 @@ export class Node {
     get running() { return this.#process !== null; }
     get responsive() { return this.running && !this.paused; }
     get rpc() { return new Rpc(address(this.host)); }
+    get url() { return this.rpc.base; }
     get p2pAddress() { return `${address(this.host)}:${P2P_PORT}`; }
 
     get publicKey() {

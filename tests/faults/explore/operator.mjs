@@ -20,6 +20,8 @@ const CHANGE_TIMEOUT_MS = 15_000;
 export class Operator {
     /** The newest block in the archive, or -1 if there is no archive. */
     archivedHead = -1;
+    /** The fork that the chain has passed under Otento's rules, or an empty string before the switch to them. */
+    fork;
     /** Whether a disk was lost since the cluster last converged. The guarantees cover one such loss at a time. */
     #diskLost = false;
 
@@ -34,6 +36,7 @@ export class Operator {
         this.traffic = traffic;
         this.observer = observer;
         this.log = log;
+        this.fork = cluster.configuration.imported ? '' : 'prague';
     }
 
     /** Returns the ready leader, or null if there is none just now. */
@@ -230,6 +233,8 @@ export class Operator {
             if (!complete) {
                 throw new Violation(`${node.name} lacks ${missing.length} acknowledged transactions, first ${this.traffic.acknowledged.get(missing[0])}`);
             }
+            const { fork } = node.program === this.cluster.program && this.fork ? await node.rpc.call('otento_forks') : this;
+            if (fork !== this.fork) throw new Violation(`${node.name} follows the fork ${fork} instead of ${this.fork}`);
             const numbers = Array.from({ length: this.observer.head + 1 }, (_, number) => `0x${number.toString(16)}`);
             const blocks = await until(async () => {
                 const found = await node.rpc.callAll(numbers.map((number) => ['eth_getBlockByNumber', [number, false]]));

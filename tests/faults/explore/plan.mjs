@@ -1,6 +1,7 @@
 // Draws the configuration of a cluster and a sequence of operator actions from a seed.
 import { Random } from '../random.mjs';
 import { actions } from './actions.mjs';
+import { fleetActions } from './fleet-actions.mjs';
 
 const STEP_COUNT = 8;
 
@@ -12,6 +13,8 @@ const STEP_COUNT = 8;
  * @property {boolean} pruned  Nodes keep few old states and few log entries, so that a returning node must fetch the state.
  * @property {boolean} joinToken  Nodes join with a token instead of waiting for `raft_addPeer`.
  * @property {boolean} previousRelease  The nodes start on the previous release.
+ * @property {boolean} snapshots  The archive has snapshots, and new nodes take part before they have their history.
+ * @property {boolean} fleet  otento-fleet runs the nodes. The run has its own actions, and ignores the other properties.
  */
 
 /**
@@ -32,16 +35,19 @@ export function drawPlan(seed) {
         pruned: random.below(2) === 0,
         joinToken: random.below(3) !== 0,
         previousRelease: random.below(4) === 0,
+        snapshots: random.below(2) === 0,
+        fleet: random.below(10) === 0,
     };
-    const weighted = Object.entries(actions).flatMap(([name, { weight }]) => Array(weight).fill(name));
+    const weighted = Object.entries(configuration.fleet ? fleetActions : actions).flatMap(([name, { weight }]) => Array(weight).fill(name));
     const steps = Array.from({ length: STEP_COUNT }, () => ({ action: random.pick(weighted), seed: random.below(1000) }));
     return { configuration, steps };
 }
 
 /** @param {Configuration} configuration */
-export function describeConfiguration({ etcd, permissioned, imported, pruned, joinToken, previousRelease }) {
+export function describeConfiguration({ etcd, permissioned, imported, pruned, joinToken, previousRelease, snapshots, fleet }) {
+    if (fleet) return 'fleet';
     return [etcd ? 'etcd' : 'Raft', imported ? 'imported chain' : 'new chain', permissioned && 'permissioned', pruned && 'pruned',
-        joinToken && 'join token', previousRelease && 'previous release'].filter(Boolean).join(', ');
+        joinToken && 'join token', snapshots && 'snapshots', previousRelease && 'previous release'].filter(Boolean).join(', ');
 }
 
 /** Returns the steps in the form that `--steps` takes. @param {Step[]} steps */
@@ -55,8 +61,9 @@ export const formatSteps = (steps) => steps.map(({ action, seed }) => `${action}
 export function parseSteps(text) {
     return text.split(',').filter(Boolean).map((step) => {
         const [, action = '', seed = '0'] = /^([a-z-]+)(?::(\d+))?$/.exec(step.trim()) ?? [];
-        if (!Object.hasOwn(actions, action)) {
-            throw new Error(`'${step}' is not a step. Write ACTION or ACTION:NUMBER with one of: ${Object.keys(actions).join(', ')}`);
+        const names = Object.keys({ ...actions, ...fleetActions });
+        if (!names.includes(action)) {
+            throw new Error(`'${step}' is not a step. Write ACTION or ACTION:NUMBER with one of: ${names.join(', ')}`);
         }
         return { action, seed: Number(seed) };
     });
