@@ -3,8 +3,6 @@
 #include <server/commands/fork_schedule.hpp>
 #include <server/commands/node_client.hpp>
 
-#include <fmt/core.h>
-
 namespace otento::apps {
 
 int run_fork(const config::CommandLine& line) {
@@ -24,11 +22,7 @@ int run_fork(const config::CommandLine& line) {
     if (!report) {
         return fail(report.error());
     }
-    if (line.tool.json) {
-        print_json(report->json);
-    } else {
-        fmt::print("{}", report->text);
-    }
+    print_report(line, report->text, report->json);
     return 0;
 }
 

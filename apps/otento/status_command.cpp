@@ -3,8 +3,6 @@
 #include <server/commands/node_client.hpp>
 #include <server/commands/status_report.hpp>
 
-#include <fmt/core.h>
-
 namespace otento::apps {
 
 int run_status(const config::CommandLine& line) {
@@ -16,11 +14,7 @@ int run_status(const config::CommandLine& line) {
     if (!report) {
         return fail(report.error());
     }
-    if (line.tool.json) {
-        print_json(report->json);
-    } else {
-        fmt::print("{}", report->text);
-    }
+    print_report(line, report->text, report->json);
     return report->ready ? 0 : 1;
 }
 

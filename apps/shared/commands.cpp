@@ -50,6 +50,14 @@ void print_json(std::string_view json) {
     std::fflush(stdout);
 }
 
+void print_report(const config::CommandLine& line, std::string_view text, std::string_view json) {
+    if (line.tool.json) {
+        print_json(json);
+    } else {
+        fmt::print("{}", text);
+    }
+}
+
 bool prepare_log(const config::CommandLine& line) {
     logger::set_level(to_level(config::log_level(line.options.verbosity)));
     if (!line.options.log_file.empty() && !logger::add_file(line.options.log_file)) {

@@ -27,6 +27,9 @@ int misused(std::string_view message, const cli::Command* command = nullptr);
 /// One line of JSON on standard output, at once. What a terminal obeys is escaped, as JSON may.
 void print_json(std::string_view json);
 
+/// Prints `json` if the command line has --json, and otherwise `text`.
+void print_report(const config::CommandLine& line, std::string_view text, std::string_view json);
+
 /// Sets the log up as the flags want it and tells the notices. False, and the reason is told, if
 /// that fails.
 [[nodiscard]] bool prepare_log(const config::CommandLine& line);

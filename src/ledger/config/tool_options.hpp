@@ -40,7 +40,6 @@ struct BenchOptions {
     bool sync = false;
 };
 
-/// The values of all subcommand flags. tool_flags.cpp has the help text of each.
 /// The options of `otento fork`.
 struct ForkOptions {
     std::string name;
@@ -53,6 +52,7 @@ struct ForkOptions {
     std::string jwt_secret;  ///< The file with the secret that signs the operator token.
 };
 
+/// The values of all subcommand flags. tool_flags.cpp has the help text of each.
 struct ToolOptions {
     bool json = false;
     std::string fork;  ///< Fork for tests and benchmarks; empty uses the forks in their files.

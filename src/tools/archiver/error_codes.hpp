@@ -14,8 +14,7 @@ inline constexpr ErrorCode ARCHIVE_SOURCE_OUTDATED{
 inline constexpr ErrorCode ARCHIVE_SOURCE_NOT_CURRENT{
     "ARCHIVE_SOURCE_NOT_CURRENT",
     "No node in --from is known to follow the cluster, so the ledger may have later blocks than "
-    "the "
-    "archive. The blocks that the node has were archived.",
+    "the archive. The blocks that the node has were archived.",
     "Set --from to current members that are ready, and run the command again."};
 
 inline constexpr ErrorCode ARCHIVE_DIVERGED{
