@@ -1,6 +1,7 @@
 # All modules, from low to high. A module may use what its DEPS name, and what those name; docs/internals/modules.md lists them.
 add_subdirectory(common/base)
 add_subdirectory(common/text)
+add_subdirectory(common/sources)
 add_subdirectory(common/cli)
 add_subdirectory(common/crypto)
 add_subdirectory(common/tlog)

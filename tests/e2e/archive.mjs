@@ -211,7 +211,7 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         const snapshot = () => spawnSync('find', [work('foreign'), '-printf', '%p %s %T@\n'],
             { encoding: 'utf8' }).stdout;
         const untouched = snapshot();
-        await refuse(/holds another chain/, 'restore', '--from', folder, '--datadir', work('foreign'));
+        await refuse(/foreign belongs to another ledger/, 'restore', '--from', folder, '--datadir', work('foreign'));
         check(snapshot() === untouched, 'the data directory is unchanged');
         await refuse(/belongs to a node that has already run/, 'restore', '--from', folder, '--datadir', cluster.nodes[0].datadir);
     });
@@ -221,7 +221,7 @@ await clusterSuite('archiving and restoring a cluster under load', options, asyn
         cpSync(folder, work('other'), { recursive: true });
         const mark = JSON.parse(readFileSync(join(folder, 'ledger.json')));
         writeFileSync(join(work('other'), 'ledger.json'), JSON.stringify({ ...mark, genesis: '0x' + '12'.repeat(32) }));
-        await refuse(/holds the archive of another chain/, 'archive', '--from', rpcs[0], '--to', work('other'), '--once');
+        await refuse(/belongs to another ledger/, 'archive', '--from', rpcs[0], '--to', work('other'), '--once');
         await refuse(/the archived genesis block has the hash 0x/, 'archive', 'verify', work('other'));
         cpSync(join(folder, 'ledger.json'), join(work('other'), 'ledger.json'));
         const victimFile = join(work('other'), manifest.files[0].name);

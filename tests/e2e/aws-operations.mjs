@@ -145,6 +145,38 @@ const SCENARIOS = {
         });
     },
 
+    forks({ account, operations }) {
+        const hasOsaka = async () => {
+            for (const task of account.ecs.running()) {
+                // Osaka adds the instruction CLZ. This program returns the number of leading zero bits of 1.
+                assert.equal(Number(await call(account.urlOf(task), 'eth_call', [{ data: '0x60011e5f5260205ff3' }, 'latest'])), 255);
+            }
+        };
+        step('a ledger starts under Prague', async () => {
+            await account.shell(`sed 's/"freeGas"/"fork": "prague", &/' genesis.json | aws s3 cp - s3://$FILES/genesis.json`);
+            await operations.create();
+            await assert.rejects(hasOsaka(), /opcode/);
+        });
+        step('a fork is scheduled and cancelled', async () => {
+            await operations.fork('schedule', '--fork osaka --at 2099-01-01T00:00:00Z --confirm');
+            assert.match(await operations.fork('status'), /osaka/i);
+            await operations.fork('cancel');
+            assert.doesNotMatch(await operations.fork('status'), /2099/);
+        });
+        step('a fork takes effect on every task', async () => {
+            await operations.fork('schedule', '--fork osaka --now --confirm');
+            await until('every task runs Osaka', () => hasOsaka().then(() => true));
+        });
+        step('new tasks keep the fork, although the genesis file lacks it', async () => {
+            await operations.upgrade();
+            await hasOsaka();
+        });
+        step('a restore keeps the fork', async () => {
+            await operations.loseAllTasks();
+            await hasOsaka();
+        });
+    },
+
     goquorum({ account, operations }) {
         step('a new stack starts from the archive of a GoQuorum chain', async () => {
             const chain = join(TEST_DATA, 'quorum24-chain-a');
@@ -164,7 +196,7 @@ const SCENARIOS = {
             await account.shell('otento genesis --chainid 999 > other.json; aws s3 cp other.json s3://$FILES/genesis.json');
             await operations.createFromArchive(bucket);
             assert.equal(Number(await call(account.balancer.url, 'eth_chainId')), operations.payer.chainId);
-            assert.match((await operations.warnings()).join('\n'), /has chain ID 999/);
+            assert.match((await operations.warnings()).join('\n'), /has the chain ID 999/);
         });
         step('a wrong RestoreBlock is reported, and the operator then restores the archive', async () => {
             await operations.createWithWrongBlock(await operations.delete());

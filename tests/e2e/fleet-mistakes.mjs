@@ -74,7 +74,7 @@ await suite('operator mistakes with otento-fleet', async () => {
         const { code, stderr } = await run('cp', ['-r', join(base, 'other/node3'), join(base, 'one/node3')]);
         check(code === 0, stderr);
         const up = fleet('one', 'up');
-        await until('the fleet reports the wrong folder', async () => /node3 belongs to a different chain than node1 .*: move that directory away/
+        await until('the fleet reports the wrong folder', async () => /node3 belongs to another ledger: .*, unlike node1: move that directory away/
             .test(JSON.parse((await fleet('one', 'status', '--json')).stdout).waits), 60);
         removeFolder(join(base, 'one/node3'));
         check((await up).code === 0, 'up succeeds after the folder is removed');

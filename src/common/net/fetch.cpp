@@ -1,5 +1,6 @@
 #include <common/net/fetch.hpp>
 
+#include <common/base/base64.hpp>
 #include <common/net/http_client.hpp>
 
 #include <fmt/core.h>
@@ -8,8 +9,13 @@ namespace otento::net {
 
 Result<std::string, std::string> fetch(const std::string& url, const FetchOptions& options) {
     using BodyMode = HttpClientRequest::BodyMode;
+    std::vector<std::string> headers;
+    if (!options.basic.empty()) {
+        headers.push_back("Authorization: Basic " + to_base64(bytes_of(options.basic)));
+    }
     auto response =
         HttpClient().send({.url = url,
+                           .headers = std::move(headers),
                            .bearer = options.bearer,
                            .body_mode = options.form.empty() ? BodyMode::none : BodyMode::post,
                            .body = options.form,

@@ -13,6 +13,7 @@ struct FetchOptions {
     uint32_t timeout_ms = 5'000;
     size_t bytes_max = size_t{1} << 20;
     std::string bearer = {};  ///< Bearer token that authenticates the request. Empty sends none.
+    std::string basic = {};   ///< USER:PASSWORD for HTTP Basic authentication. Empty sends none.
     /// Body of type application/x-www-form-urlencoded. If it is not empty, the request is a POST.
     std::string form = {};
 };

@@ -2,6 +2,7 @@
 
 #include <common/base/printable.hpp>
 #include <common/jsonrpc/response.hpp>
+#include <common/sources/source_check.hpp>
 #include <fleet/cluster_client/cluster_client.hpp>
 #include <fleet/machine/process.hpp>
 
@@ -93,13 +94,14 @@ Result<GenesisFile, std::string> TaskServices::genesis() {
         }
         const uint64_t own = has_archive ? chain_id_in(**archived) : 0;
         const uint64_t wanted = own == 0 ? 0 : chain_id_in(**given);
-        if (wanted == 0 || wanted == own) {
+        const auto check =
+            sources::check_source({settings_.genesis, {.chain_id = wanted}}, {.chain_id = own});
+        if (!check.is_foreign()) {
             return GenesisFile{.content = **given};
         }
-        std::string warning = fmt::format(
-            "{} has chain ID {}, but the ledger has {}, so this task uses the archive's genesis "
-            "file; upload the ledger's own file",
-            settings_.genesis, wanted, own);
+        std::string warning = check.problem +
+                              ", so this task uses the archive's genesis file; upload the "
+                              "ledger's own file";
         print_task_line(warning);
         return GenesisFile{.content = **archived, .warning = std::move(warning)};
     }

@@ -1,6 +1,6 @@
 otento_page(page_files fleet machine)
 otento_module(machine
-  DEPS haproxy cluster_client
+  DEPS haproxy cluster_client sources
   LIBS fmt::fmt
   SOURCES balancer_certificate.cpp children.cpp client_access.cpp control.cpp fleet_file.cpp legacy_cluster.cpp host.cpp host_health.cpp host_publisher.cpp
     node_flags.cpp node_launch.cpp orphans.cpp page_server.cpp ${page_files} plan.cpp process.cpp upgrade.cpp

@@ -2,6 +2,7 @@
 
 #include <common/base/random.hpp>
 #include <common/jsonrpc/response.hpp>
+#include <common/sources/source_check.hpp>
 #include <fleet/machine/client_access.hpp>
 
 #include <fmt/format.h>
@@ -51,25 +52,30 @@ std::string genesis_path(const std::string& folder, const Node& node) {
 
 /// Returns the chain ID and the fields of block 0 in a genesis file that `otento init` has written.
 /// The other rules may differ between the nodes of one chain while a fork is being scheduled.
-std::string chain_identity(const std::string& genesis) {
-    const size_t id = genesis.find("\"chainId\"");
+sources::LedgerIdentity ledger_of(const std::string& genesis) {
+    constexpr std::string_view CHAIN_ID = "\"chainId\":";
+    const size_t id = genesis.find(CHAIN_ID);
     const size_t block = genesis.find("\n  \"nonce\"");
-    return id == std::string::npos || block == std::string::npos
-               ? genesis
-               : genesis.substr(id, genesis.find_first_of(",\n", id) - id) + genesis.substr(block);
+    if (id == std::string::npos || block == std::string::npos) {
+        return {.genesis_fields = genesis};
+    }
+    return {.chain_id = std::strtoull(&genesis[id + CHAIN_ID.size()], nullptr, 10),
+            .genesis_fields = genesis.substr(block)};
 }
 
-/// Fails if the node's data directory belongs to another chain than another node's.
+/// Fails if the node's data directory belongs to another ledger than another node's.
 Result<void, std::string> check_same_chain(const std::string& folder, const Fleet& fleet,
                                            const Node& node) {
-    const std::string ours = chain_identity(read_all(genesis_path(folder, node)));
+    const sources::Source source{folder + "/" + node.name,
+                                 ledger_of(read_all(genesis_path(folder, node)))};
     for (const Node& other : fleet.nodes) {
-        const std::string theirs = chain_identity(read_all(genesis_path(folder, other)));
-        if (!ours.empty() && !theirs.empty() && ours != theirs) {
-            return Err(fmt::format(
-                "{}/{} belongs to a different chain than {} (their genesis files differ): move "
-                "that directory away, and the node will start with an empty one",
-                folder, node.name, other.name));
+        const auto check =
+            sources::check_source(source, ledger_of(read_all(genesis_path(folder, other))));
+        if (check.is_foreign()) {
+            return Err(
+                fmt::format("{}, unlike {}: move that directory away, and the node will start with "
+                            "an empty one",
+                            check.problem, other.name));
         }
     }
     return {};

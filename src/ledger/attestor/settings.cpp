@@ -1,6 +1,7 @@
 #include <ledger/attestor/settings.hpp>
 
 #include <common/base/hex.hpp>
+#include <common/sources/source_check.hpp>
 #include <common/text/text_file.hpp>
 #include <common/tlog/lines.hpp>
 
@@ -22,11 +23,14 @@ Result<void, std::string> apply_policy(const std::string& path, Settings& settin
     tlog::Origin& own = settings.origin;
     for (const tlog::PolicyLog& log : policy->logs) {
         const auto origin = tlog::parse_origin(log.key.name);
-        if (!origin || origin->genesis != own.genesis) {
-            return Err(
-                fmt::format("the log {} belongs to another chain, because its name is not "
-                            "DOMAIN/{}/GENERATION; use this chain's policy",
-                            tlog::quoted_excerpt(log.key.name), to_hex(own.genesis)));
+        const std::string name = "the log " + tlog::quoted_excerpt(log.key.name);
+        if (!origin) {
+            return Err(fmt::format("{} is not named DOMAIN/{}/GENERATION; use this ledger's policy",
+                                   name, to_hex(own.genesis)));
+        }
+        const auto check = sources::check_source({name, {origin->genesis}}, {own.genesis});
+        if (check.is_foreign()) {
+            return Err(check.problem + "; use this ledger's policy");
         }
         if (!own.domain.empty() && own.domain != origin->domain) {
             return Err(

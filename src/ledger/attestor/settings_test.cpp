@@ -30,7 +30,7 @@ TEST(AttestorSettings, policy_must_fit_the_chain_and_require_members) {
     const Settings settings = load_settings({"", path}, origin.genesis).value();
     EXPECT_EQ(settings.origin, origin);
     EXPECT_TRUE(settings.policy);
-    EXPECT_TRUE(error("", Hash{}).contains("another chain"));
+    EXPECT_TRUE(error("", Hash{}).contains("another ledger"));
     EXPECT_TRUE(error("b.example", origin.genesis).contains("use one domain"));
 
     std::ofstream(path) << keys.policy("quorum auditor\n");

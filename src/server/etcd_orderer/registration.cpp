@@ -5,6 +5,7 @@
 #include <cluster/sync/generation.hpp>
 #include <cluster/sync/member_directory.hpp>
 #include <common/base/hex.hpp>
+#include <common/sources/source_check.hpp>
 #include <server/datadir/datadir.hpp>
 #include <server/etcd_orderer/connection.hpp>
 #include <server/etcd_orderer/etcd_host.hpp>
@@ -224,12 +225,12 @@ Result<Registration, datadir::StartError> register_member(const RegisteringNode&
         datadir::with_code(datadir::INVALID_CONFIGURATION, parse_order_flags(node.options)));
     etcd::LedgerLog log(order, never_stop());
     TRY(const Hash genesis, datadir::with_code(datadir::ETCD_START_FAILED, open_log(node, log)));
-    if (genesis != node.chain.genesis_hash()) {
+    const auto check = sources::check_source(
+        {fmt::format("--order: {} in etcd", order.prefix), {genesis}}, {node.chain.genesis_hash()});
+    if (check.is_foreign()) {
         return datadir::start_error(
             datadir::GENESIS_MISMATCH,
-            fmt::format("--order: {} in etcd holds a chain with genesis {}, but this node's "
-                        "genesis is {}: use another key, or start with that chain's genesis file",
-                        order.prefix, to_hex0x(genesis), to_hex0x(node.chain.genesis_hash())));
+            check.problem + "; use another key, or start with that ledger's genesis file");
     }
     return datadir::with_code(datadir::ETCD_START_FAILED, add_member(node, order, log));
 }

@@ -4,10 +4,10 @@
 
 namespace otento::lifecycle {
 
-std::string ArchivedGeneration::foreign_problem(const types::LedgerIdentity& own) const {
-    const std::string problem =
-        ledger ? types::foreign_source_problem("the archive " + location, *ledger, own) : "";
-    return problem.empty() ? problem : problem + "; correct --archive";
+std::string ArchivedGeneration::foreign_problem(const sources::LedgerIdentity& own) const {
+    const auto check = sources::check_source(
+        {"the archive " + location, ledger.value_or(sources::LedgerIdentity{})}, own);
+    return check.is_foreign() ? check.problem + "; correct --archive" : "";
 }
 
 std::string bootstrap_objection(const ArchiveHead& head, const std::string& archive) {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <common/base/result.hpp>
-#include <ledger/types/ledger_identity.hpp>
+#include <common/sources/source_check.hpp>
 
 #include <cstdint>
 #include <functional>
@@ -24,12 +24,12 @@ struct ArchivedGeneration {
     std::string location{};  ///< The value of --archive.
     /// The ledger that the archive holds, and its newest block. Both are empty for an empty
     /// archive.
-    std::optional<types::LedgerIdentity> ledger{};
+    std::optional<sources::LedgerIdentity> ledger{};
     std::optional<uint64_t> head{};
 
     /// Returns why the archive is not that of the ledger `own`, or an empty string. A node must not
     /// act on anything else in this object otherwise.
-    [[nodiscard]] std::string foreign_problem(const types::LedgerIdentity& own) const;
+    [[nodiscard]] std::string foreign_problem(const sources::LedgerIdentity& own) const;
 };
 
 /// Reads the latest generation from the archive. May block, and may outlive the node.

@@ -38,7 +38,7 @@ class GenerationWatch {
         std::string log_directory;
         uint64_t raft_id = 0;
         crypto::PublicKey public_key;
-        types::LedgerIdentity ledger;
+        sources::LedgerIdentity ledger;
         /// Called from any thread when this node learns that it was removed from the cluster, or
         /// that the cluster was recovered or restored without it.
         std::function<void()> on_excluded;

@@ -143,7 +143,7 @@ struct Node::Components {
     void close_chain();
     [[nodiscard]] rpc::NodeInfo own_info() const;
     [[nodiscard]] chain::Chain& chain() const { return *loaded.chain; }
-    [[nodiscard]] types::LedgerIdentity ledger_identity() const {
+    [[nodiscard]] sources::LedgerIdentity ledger_identity() const {
         return {.genesis = chain().genesis_hash(), .chain_id = chain().config().chain_id};
     }
 };

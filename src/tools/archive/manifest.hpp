@@ -17,6 +17,7 @@
 
 #include <common/base/bytes.hpp>
 #include <common/base/result.hpp>
+#include <common/sources/source_check.hpp>
 #include <tools/archive/segment.hpp>
 
 #include <string>
@@ -38,6 +39,8 @@ inline constexpr uint64_t GENERATION_MAX = (uint64_t{1} << 53) - 1;
 struct ChainIdentity {
     uint64_t chain_id = 0;
     Hash genesis;  ///< Hash of block 0.
+
+    [[nodiscard]] sources::LedgerIdentity ledger() const { return {genesis, chain_id}; }
     friend bool operator==(const ChainIdentity&, const ChainIdentity&) = default;
 };
 

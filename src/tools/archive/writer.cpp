@@ -48,6 +48,13 @@ ToolResult<void> create_archive(ObjectStore& store, const ChainIdentity& identit
     return {};
 }
 
+ToolError archive_has_disappeared(const ObjectStore& store) {
+    return {.code = ARCHIVE_NOT_FOUND,
+            .text = fmt::format("{}: the archive has disappeared; check whether it was deleted or "
+                                "its disk was unmounted",
+                                store.name())};
+}
+
 }  // namespace
 
 ToolResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const ChainIdentity& identity,
@@ -57,15 +64,13 @@ ToolResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chain
         TRY_VOID(create_archive(store, identity, genesis));
         TRY(catalog, read_catalog(store));
     }
-    if (!catalog || catalog->identity != identity) {
-        const ChainIdentity found = catalog ? catalog->identity : ChainIdentity{};
-        return Err(ToolError{
-            .code = ARCHIVE_WRONG_CHAIN,
-            .text = fmt::format(
-                "{} holds the archive of another chain (chain ID {}, genesis block {}) than the "
-                "source (genesis block {}); choose another location",
-                store.name(), found.chain_id, to_hex0x(found.genesis),
-                to_hex0x(identity.genesis))});
+    if (!catalog) {
+        return Err(archive_has_disappeared(store));
+    }
+    const auto check = sources::check_source(
+        {"the archive " + store.name(), catalog->identity.ledger()}, identity.ledger());
+    if (check.is_foreign()) {
+        return tool_failure(ARCHIVE_WRONG_CHAIN, check.problem + "; choose another location");
     }
     Hash genesis_sha256;
     if (catalog->manifest) {
@@ -84,11 +89,7 @@ ToolResult<std::unique_ptr<Writer>> Writer::open(ObjectStore& store, const Chain
 ToolResult<void> Writer::reload() {
     TRY(auto catalog, read_catalog(store_));
     if (!catalog) {
-        return Err(
-            ToolError{.code = ARCHIVE_NOT_FOUND,
-                      .text = fmt::format("{}: the archive has disappeared; check whether it "
-                                          "was deleted or its disk was unmounted",
-                                          store_.name())});
+        return Err(archive_has_disappeared(store_));
     }
     catalog_ = *std::move(catalog);
     merge_.reset();

@@ -203,7 +203,7 @@ TEST_F(WriterTest, rejects_the_archive_of_another_chain) {
     const auto files_before = store.files;
     const auto other = Writer::open(store, {.chain_id = 2, .genesis = {}}, "{}");
     ASSERT_FALSE(other.has_value());
-    EXPECT_NE(other.error().text.find("holds the archive of another chain"), std::string::npos);
+    EXPECT_NE(other.error().text.find("belongs to another ledger"), std::string::npos);
     EXPECT_EQ(store.files, files_before);
     store.files.clear();
     EXPECT_NE(Writer::open(store, {}, std::nullopt).error().text.find("--genesis"),

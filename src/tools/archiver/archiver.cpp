@@ -3,7 +3,6 @@
 #include <common/base/clock.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
-#include <ledger/types/ledger_identity.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archiver/error_codes.hpp>
 #include <tools/archiver/genesis_document.hpp>
@@ -162,7 +161,8 @@ const Status& Archiver::step() {
         until_doubt_ = sources_.select_newest();
         source_verified_ = false;
     }
-    if ((generation_due_ || !source_verified_) && !check_generation()) {
+    if ((!source_verified_ && !check_ledger()) ||
+        ((generation_due_ || !source_verified_) && !check_generation())) {
         // Blocks that were fetched before the cluster failed may be the last copy.
         const bool last_copy =
             status_.state == State::unreachable && writer_->pending_blocks() != 0;
@@ -240,26 +240,19 @@ const Status& Archiver::complete() {
 }
 
 const Status& Archiver::open() {
-    follow::Source& source = sources_.current();
-    const auto first = source.header(0);
-    if (!first) {
-        return handle_source_failure(first.error());
+    const auto ledger = sources_.current().ledger();
+    if (!ledger) {
+        return handle_source_failure(ledger.error());
     }
-    if (!*first) {
-        return handle_source_failure(
-            {.error = SourceError::unreachable,
-             .text = fmt::format("{} has no genesis block yet", source.endpoint())});
-    }
-    genesis_ = (*first)->hash;
+    genesis_ = *ledger->genesis;
     auto identity = archive::read_identity(store_);
     if (!identity) {
         return fail(identity.error());
     }
     std::optional<std::string> document;
-    archive::ChainIdentity wanted = identity->value_or(archive::ChainIdentity{});
-    wanted.genesis = genesis_;
+    archive::ChainIdentity wanted{.chain_id = ledger->chain_id, .genesis = genesis_};
     if (!*identity) {
-        auto found = find_genesis(genesis_, wanted);
+        auto found = find_genesis(*ledger, wanted);
         if (!found) {
             return set_state(State::failed, archive::ARCHIVE_GENESIS_REQUIRED, found.error());
         }
@@ -273,7 +266,7 @@ const Status& Archiver::open() {
     return set_state(State::copying);
 }
 
-Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted,
+Result<std::string, std::string> Archiver::find_genesis(const sources::LedgerIdentity& wanted,
                                                         archive::ChainIdentity& identity) {
     follow::Source& source = sources_.current();
     std::string text = options_.genesis;
@@ -291,29 +284,33 @@ Result<std::string, std::string> Archiver::find_genesis(const Hash& wanted,
         name = "the genesis document of " + source.endpoint();
     }
     TRY(auto document, read_genesis_document(text, name));
-    if (document.identity.genesis != wanted) {
-        return Err(fmt::format(
-            "{} produces the genesis block {}, but {} has the genesis block {}; pass this chain's "
-            "genesis file with --genesis",
-            name, to_hex0x(document.identity.genesis), source.endpoint(), to_hex0x(wanted)));
+    const auto check = sources::check_source({name, document.identity.ledger()}, wanted);
+    if (check.is_foreign()) {
+        return Err(fmt::format("{}; pass the genesis file of {} with --genesis", check.problem,
+                               source.endpoint()));
     }
     identity = document.identity;
     return std::move(document.text);
 }
 
+bool Archiver::check_ledger() {
+    follow::Source& source = sources_.current();
+    const auto ledger = source.ledger();
+    if (!ledger) {
+        handle_source_failure(ledger.error());
+        return false;
+    }
+    const auto check =
+        sources::check_source({source.endpoint(), *ledger}, writer_->catalog().identity.ledger());
+    if (check.is_foreign()) {
+        set_state(State::failed, archive::ARCHIVE_WRONG_CHAIN,
+                  check.problem + "; check --from and --to");
+    }
+    return !check.is_foreign();
+}
+
 std::optional<std::string> Archiver::compare_with_source() {
     follow::Source& source = sources_.current();
-    const auto first = source.header(0);
-    if (!first) {
-        return handle_source_failure(first.error()).text;
-    }
-    const std::string foreign = types::foreign_source_problem(
-        source.endpoint(), {.genesis = *first ? (*first)->hash : Hash{}}, {.genesis = genesis_});
-    if (!foreign.empty()) {
-        return set_state(State::failed, archive::ARCHIVE_WRONG_CHAIN,
-                         foreign + "; check --from and --to")
-            .text;
-    }
     if (auto problem = compare_across_gap()) {
         return problem;
     }

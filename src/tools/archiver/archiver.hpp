@@ -119,12 +119,14 @@ class Archiver {
     /// Opens the archive, or creates it for the chain of the current source.
     const Status& open();
     /// Returns the genesis document for a new archive, from --genesis or the source, and sets
-    /// `identity`. Fails unless the document produces the genesis hash `wanted`.
-    [[nodiscard]] Result<std::string, std::string> find_genesis(const Hash& wanted,
-                                                                archive::ChainIdentity& identity);
+    /// `identity`. Fails unless the document belongs to the ledger `wanted`.
+    [[nodiscard]] Result<std::string, std::string> find_genesis(
+        const sources::LedgerIdentity& wanted, archive::ChainIdentity& identity);
     /// Checks that the current source has the archived chain. On failure, sets the status and
     /// returns the error text.
     [[nodiscard]] std::optional<std::string> compare_with_source();
+    /// Returns true if the current source belongs to the archive's ledger.
+    [[nodiscard]] bool check_ledger();
     /// Checks that the head of a source with fewer blocks than the archive is an archived block. On
     /// failure, sets the status and returns the error text.
     [[nodiscard]] std::optional<std::string> compare_with_shorter_source();

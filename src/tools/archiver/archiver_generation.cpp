@@ -37,7 +37,7 @@ bool Archiver::check_generation() {
     source_generation_ =
         identity->generation <= archive::GENERATION_MAX ? identity->generation : std::nullopt;
     source_rules_ = identity->rules;
-    source_excluded_ = identity->excluded ? identity->unready : "";
+    source_excluded_ = identity->state.is_permanent() ? identity->state.problem : "";
     rules_due_ = true;
     generation_due_ = false;
     if (!source_generation_ || *source_generation_ == writer_->generation()) {

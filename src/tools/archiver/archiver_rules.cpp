@@ -79,9 +79,13 @@ bool Archiver::update_rules() {
 
 bool Archiver::record_rules(std::string_view text, const std::string& name) {
     const auto document = read_genesis_document(text, name);
-    if (!document || document->identity != writer_->catalog().identity) {
-        logger::warn("archive", "the chain rules are not recorded in the archive: {}",
-                     document ? name + " belongs to another chain" : document.error());
+    const std::string problem = document
+                                    ? sources::check_source({name, document->identity.ledger()},
+                                                            writer_->catalog().identity.ledger())
+                                          .problem
+                                    : document.error();
+    if (!problem.empty()) {
+        logger::warn("archive", "the chain rules are not recorded in the archive: {}", problem);
         return true;
     }
     const auto stored = archive::read_rules_file(store_);

@@ -316,6 +316,22 @@ TEST_F(ArchiverTest, stops_when_every_source_sends_invalid_blocks) {
     EXPECT_NE(status.text.find("block 150 "), std::string::npos) << status.text;
 }
 
+TEST_F(ArchiverTest, rejects_a_source_with_the_same_blocks_and_another_chain_id) {
+    two.chain_id = 7;
+    Archiver fresh = open({&two});
+    EXPECT_EQ(run(fresh, 300).code, archive::ARCHIVE_GENESIS_REQUIRED);
+    EXPECT_TRUE(store.files.empty());
+    one.chain_id = 1337;
+    Archiver archiver = open({&one}, true);
+    run(archiver, UINT64_MAX);
+    const auto files = store.files;
+    two.head = 310;
+    Archiver other = open({&two});
+    EXPECT_EQ(run(other, 310).code, archive::ARCHIVE_WRONG_CHAIN);
+    EXPECT_TRUE(other.status().text.contains("the chain ID 1337 instead of 7"));
+    EXPECT_EQ(store.files, files);
+}
+
 TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     Archiver archiver = open({&one}, true);
     run(archiver, UINT64_MAX);
@@ -323,7 +339,7 @@ TEST_F(ArchiverTest, rejects_sources_of_another_chain) {
     const auto files = store.files;
     Archiver other = open({&two});
     EXPECT_EQ(run(other, 300).state, State::failed);
-    EXPECT_NE(other.status().text.find("holds the archive of another chain"), std::string::npos);
+    EXPECT_NE(other.status().text.find("belongs to another ledger"), std::string::npos);
     Archiver mixed = open({&one, &two});
     one.head = 310;
     run(mixed, 310);

@@ -30,18 +30,25 @@ Err<ToolError> cannot_repair(const archive::ObjectStore& store, std::string_view
 Result<Hash, std::string> match_source(follow::Source& source, const Catalog& catalog) {
     const auto newest = catalog.newest_file();
     const uint64_t number = newest ? newest->last : 0;
-    const auto first = source.header(0);
-    const auto last = first ? source.header(number) : first;
+    const auto ledger = source.ledger();
+    const auto last = ledger ? source.header(number) : Err(ledger.error());
     if (!last) {
         return Err(last.error().text);
     }
-    if (!*first || !*last) {
+    if (!*last) {
         return Err(fmt::format("{} does not have block {}", source.endpoint(), number));
     }
-    if (newest ? !newest->ends_with((*last)->hash) : (*last)->hash != catalog.identity.genesis) {
+    if (newest && !newest->ends_with((*last)->hash)) {
         return Err(fmt::format("{} has a different block {}", source.endpoint(), number));
     }
-    return (*first)->hash;
+    // The block files count more than the archive's identity file, which may be what is damaged.
+    const auto check =
+        sources::check_source({source.endpoint(), *ledger},
+                              newest ? sources::LedgerIdentity{} : catalog.identity.ledger());
+    if (check.is_foreign()) {
+        return Err(check.problem);
+    }
+    return *ledger->genesis;
 }
 
 /// Holds the state of one call to repair().

@@ -69,9 +69,9 @@ std::string Sources::select_newest() {
             const auto head = identity ? source.head_number() : Err(identity.error());
             if (!head) {
                 note_failure(all_[i]);
-            } else if (const std::pair rank(identity->unready.empty(), *head); rank > best) {
+            } else if (const std::pair rank(identity->state.problem.empty(), *head); rank > best) {
                 best = rank;
-                unready = identity->unready;
+                unready = identity->state.problem;
                 at_ = i;
             }
         }

@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
+#include <common/sources/source_check.hpp>
 #include <common/text/text_file.hpp>
 #include <common/tlog/lines.hpp>
 #include <tools/attest/error_codes.hpp>
@@ -120,10 +121,10 @@ ToolResult<void> check_publisher_setup(const tlog::Policy& policy, const tlog::S
 
 ToolResult<void> check_log_genesis(const tlog::SignerKey& key, const Hash& genesis) {
     const auto origin = tlog::parse_origin(key.verifier().name);
-    if (!origin || origin->genesis != genesis) {
-        return bad_setup(fmt::format(
-            "the log key belongs to {}, but this chain has the genesis hash {}; use its own key",
-            key.verifier().name, to_hex(genesis)));
+    const auto check = sources::check_source(
+        {"the log key " + key.verifier().name, {origin ? origin->genesis : Hash{}}}, {genesis});
+    if (check.is_foreign()) {
+        return bad_setup(check.problem + "; use this ledger's own key");
     }
     return {};
 }

@@ -25,7 +25,7 @@ inline constexpr ErrorCode SOURCE_INCONSISTENT{
 
 inline constexpr ErrorCode SOURCE_WRONG_CHAIN{
     "SOURCE_WRONG_CHAIN",
-    "The node named by --from has another genesis block than the data directory.",
+    "The node named by --from belongs to another ledger than the data directory.",
     "Check that the node in --from, the --genesis file and the data directory belong to the same "
     "chain."};
 

@@ -40,6 +40,7 @@ const FollowStatus& Follower::end(FollowState state, std::string text,
 const FollowStatus& Follower::fail(const SourceFailure& failure) {
     switch (failure.error) {
         case SourceError::unreachable:
+            reports_state_ = true;
             same_chain_ = false;  // What comes back may be another.
             return end(FollowState::unreachable, failure.text, error_code_of(failure.error));
         case SourceError::too_much:
@@ -60,39 +61,41 @@ const FollowStatus& Follower::fail(const SourceFailure& failure) {
 }
 
 std::optional<std::string> Follower::check_same_chain() {
-    const auto known = chain_.view();
-    const uint64_t common = std::min(status_.number, status_.source_head);
-    for (const uint64_t number : {uint64_t{0}, common}) {
-        const auto named = source_.header(number);
-        if (!named) {
-            fail(named.error());
-            return status_.text;
-        }
-        const auto found = known->hash_of(number);
-        if (!found) {
-            return end(FollowState::failed, found.error().text, tool_error::TOOL_STORAGE_FAILED)
-                .text;
-        }
-        const std::optional<Hash>& ours = *found;
-        if (!*named || !ours) {
-            end(FollowState::unreachable,
-                fmt::format("{} does not have block {} yet", source_.endpoint(), number),
-                SOURCE_UNAVAILABLE);
-            return status_.text;
-        }
-        if ((*named)->hash != *ours) {
-            end(number == 0 ? FollowState::failed : FollowState::lie,
-                number == 0
-                    ? fmt::format("{} has another genesis block ({}) than the data directory ({}); "
-                                  "check --from and --genesis",
-                                  source_.endpoint(), to_hex0x((*named)->hash), to_hex0x(*ours))
-                    : fmt::format(
-                          "block {} has the hash {} in the data directory, but {} reports {}: the "
-                          "source has a different chain than the one that was copied",
-                          number, to_hex0x(*ours), source_.endpoint(), to_hex0x((*named)->hash)),
-                number == 0 ? SOURCE_WRONG_CHAIN : SOURCE_INCONSISTENT);
-            return status_.text;
-        }
+    const auto ledger = source_.ledger();
+    if (!ledger) {
+        return fail(ledger.error()).text;
+    }
+    const auto check = sources::check_source({source_.endpoint(), *ledger},
+                                             {chain_.genesis_hash(), chain_.config().chain_id});
+    if (check.is_foreign()) {
+        return end(FollowState::failed, check.problem + "; check --from and --genesis",
+                   SOURCE_WRONG_CHAIN)
+            .text;
+    }
+    const uint64_t number = std::min(status_.number, status_.source_head);
+    const auto named = source_.header(number);
+    if (!named) {
+        return fail(named.error()).text;
+    }
+    const auto found = chain_.view()->hash_of(number);
+    if (!found) {
+        return end(FollowState::failed, found.error().text, tool_error::TOOL_STORAGE_FAILED).text;
+    }
+    const std::optional<Hash>& ours = *found;
+    if (!*named || !ours) {
+        return end(FollowState::unreachable,
+                   fmt::format("{} does not have block {} yet", source_.endpoint(), number),
+                   SOURCE_UNAVAILABLE)
+            .text;
+    }
+    if ((*named)->hash != *ours) {
+        return end(FollowState::lie,
+                   fmt::format("block {} has the hash {} in the data directory, but {} reports {}: "
+                               "the source has a different chain than the one that was copied",
+                               number, to_hex0x(*ours), source_.endpoint(),
+                               to_hex0x((*named)->hash)),
+                   SOURCE_INCONSISTENT)
+            .text;
     }
     same_chain_ = true;
     return std::nullopt;
@@ -111,10 +114,25 @@ const FollowStatus& Follower::step() {
     if (!same_chain_ && check_same_chain()) {
         return status_;
     }
-    if (status_.lag() == 0) {
-        return end(FollowState::level, {});
+    if (status_.lag() != 0) {
+        return copy_batch();
     }
-    return copy_batch();
+    return confirm_level();
+}
+
+const FollowStatus& Follower::confirm_level() {
+    // GoQuorum logs every request for a method that it lacks, so such a source is asked only once.
+    const auto identity = reports_state_ ? source_.identity() : SourceIdentity{};
+    if (!identity) {
+        return fail(identity.error());
+    }
+    reports_state_ = identity->generation || !identity->state.problem.empty();
+    if (identity->state.is_permanent()) {
+        return end(FollowState::unreachable,
+                   identity->state.problem + "; pass a current member to --from",
+                   SOURCE_UNAVAILABLE);
+    }
+    return end(FollowState::level, {});
 }
 
 const FollowStatus& Follower::copy_batch() {
@@ -149,11 +167,10 @@ const FollowStatus& Follower::copy_batch() {
         }
     }
     batch_blocks_ = std::min(batch_blocks_ * 2, options_.batch_blocks_max);
-    const bool done = status_.number >= options_.until;
-    return end(done                 ? FollowState::done
-               : status_.lag() == 0 ? FollowState::level
-                                    : FollowState::copying,
-               {});
+    if (status_.number >= options_.until) {
+        return end(FollowState::done, {});
+    }
+    return status_.lag() == 0 ? confirm_level() : end(FollowState::copying, {});
 }
 
 std::string Follower::blame_parent(const Hash& parent, uint64_t number) {

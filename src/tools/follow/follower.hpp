@@ -68,6 +68,8 @@ class Follower {
     /// The source is the chain we have, up to our head.
     [[nodiscard]] std::optional<std::string> check_same_chain();
     [[nodiscard]] const FollowStatus& copy_batch();
+    /// Reports that nothing is left to copy, unless the source no longer follows its cluster.
+    const FollowStatus& confirm_level();
     /// Nothing, or what is wrong with the block.
     [[nodiscard]] std::optional<std::string> take(const SourceBlock& block);
     [[nodiscard]] Result<chain::PendingPtr, execution::BlockFault> execute(
@@ -80,7 +82,8 @@ class Follower {
     Source& source_;
     FollowOptions options_;
     FollowStatus status_;
-    bool same_chain_ = false;  ///< Checked since the source was last away.
+    bool reports_state_ = true;  ///< False once the source has not answered otento_status.
+    bool same_chain_ = false;    ///< Checked since the source was last away.
     size_t batch_blocks_ = 1;
     std::optional<std::string> suspicion_;  ///< What was wrong the first time.
     std::optional<std::string> storage_problem_;

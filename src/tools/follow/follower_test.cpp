@@ -305,6 +305,24 @@ TEST_F(FollowerTest, another_chain_is_refused) {
     EXPECT_NE(status.text.find("another genesis"), std::string::npos) << status.text;
 }
 
+TEST_F(FollowerTest, rejects_a_source_with_another_chain_id) {
+    node_->lies["eth_chainId 0"] = R"("0x4d")";
+    const auto chain = chain::testing::open_chain(folder_.path("other"), classic_genesis());
+    Follower follower(*chain, *source_, {});
+    EXPECT_EQ(follower.step().code, SOURCE_WRONG_CHAIN);
+    EXPECT_EQ(chain->head_number(), 0);
+}
+
+TEST_F(FollowerTest, is_not_level_with_a_removed_source) {
+    node_->lies["otento_status 0"] = R"({"ready":false,"code":"NOT_A_MEMBER","reason":"removed"})";
+    const auto chain = chain::testing::open_chain(folder_.path("other"), classic_genesis());
+    Follower follower(*chain, *source_, {});
+    const FollowStatus status = run(follower);
+    EXPECT_EQ(status.number, node_->head);
+    EXPECT_EQ(status.state, FollowState::unreachable);
+    EXPECT_TRUE(status.text.contains("is not ready (removed)")) << status.text;
+}
+
 TEST_F(FollowerTest, garbage_is_no_block) {
     for (const std::string text : {"\"zz\"", "\"c0\"", "\"f90000\"", "7", "null", "[]", "{}"}) {
         node_->lies["debug_getBlockRlp 2"] = text;

@@ -354,11 +354,30 @@ Result<SourceIdentity, SourceFailure> Source::identity() {
         out.rules = field->text();
     }
     if (const auto ready = status.find("ready"); ready && ready->raw() == "false") {
-        const std::string_view code = jsonrpc::text_of(status, "code");
-        out.unready = fmt::format("{} is not ready ({})", endpoint(),
-                                  printable(jsonrpc::text_of(status, "reason")));
-        out.excluded = code == "NOT_A_MEMBER" || code == "HALTED" || code == "SUPERSEDED" ||
-                       code == "CHAIN_DIVERGED";
+        const std::string code(jsonrpc::text_of(status, "code"));
+        out.state =
+            sources::check_source({.name = endpoint(),
+                                   .unready_code = code.empty() ? "UNKNOWN" : code,
+                                   .unready_reason = printable(jsonrpc::text_of(status, "reason"))},
+                                  {});
+    }
+    return out;
+}
+
+Result<sources::LedgerIdentity, SourceFailure> Source::ledger() {
+    TRY(const auto first, header(0));
+    if (!first) {
+        return Err(SourceFailure{.text = endpoint() + " has no genesis block yet"});
+    }
+    const auto document = ask("eth_chainId", "[]");
+    // geth rejects the request until the chain has reached EIP-155.
+    if (!document && document.error().error != SourceError::refused) {
+        return Err(document.error());
+    }
+    sources::LedgerIdentity out{.genesis = first->hash};
+    if (document && *document) {
+        out.chain_id =
+            jsonrpc::decode_number64(*(*document)->root().find("result"), "").value_or(0);
     }
     return out;
 }

@@ -4,6 +4,7 @@
 #include <common/base/bytes.hpp>
 #include <common/client/transport.hpp>
 #include <common/jsonrpc/json.hpp>
+#include <common/sources/source_check.hpp>
 #include <tools/follow/error_codes.hpp>
 
 #include <memory>
@@ -38,10 +39,7 @@ struct SourceFailure {
 struct SourceIdentity {
     std::optional<uint64_t> generation = {};
     std::string rules = {};  ///< Digest of the chain rules; empty if the source reports none.
-    /// Why the source does not follow the cluster at present; empty if it does, or does not say.
-    std::string unready = {};
-    /// True if the source is removed, halted, superseded or diverged, so that it will not catch up.
-    bool excluded = false;
+    sources::SourceCheck state = {};  ///< Whether the source follows its cluster.
 };
 
 /// One block, and what the source calls it.
@@ -88,6 +86,8 @@ class Source {
     [[nodiscard]] Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> members();
     /// Returns the ledger's generation and the digest of its rules.
     [[nodiscard]] Result<SourceIdentity, SourceFailure> identity();
+    /// Returns the hash of block 0 and the chain ID, as far as the source reports them.
+    [[nodiscard]] Result<sources::LedgerIdentity, SourceFailure> ledger();
     /// The genesis document; empty if it does not tell.
     [[nodiscard]] Result<std::optional<std::string>, SourceFailure> genesis_document();
     /// Returns a page of the state snapshot of block `number`; the first one without a cursor.

@@ -92,10 +92,10 @@ RecoverCheck check_recovery(archive::ObjectStore& store, const SurvivorChain& su
                                .text = fmt::format("there is no archive at {}", store.name())});
     }
     const archive::Catalog& catalog = **found;
-    if (catalog.identity.genesis != survivor.genesis) {
-        return {.objection = RecoverObjection::other_chain,
-                .text = fmt::format("the archive {} has another genesis block than this node",
-                                    store.name())};
+    const auto check = sources::check_source(
+        {"the archive " + store.name(), catalog.identity.ledger()}, survivor.ledger);
+    if (check.is_foreign()) {
+        return {.objection = RecoverObjection::other_chain, .text = check.problem};
     }
     RecoverCheck out = compare_blocks(store, catalog, survivor);
     out.generation = catalog.manifest ? catalog.manifest->generation : 0;

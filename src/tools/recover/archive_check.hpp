@@ -1,6 +1,7 @@
 // Decides whether `otento recover` would discard blocks that an archive has.
 #pragma once
 
+#include <common/sources/source_check.hpp>
 #include <tools/archive/object_store.hpp>
 
 #include <functional>
@@ -11,7 +12,7 @@ namespace otento::recover {
 
 /// The surviving node's chain, which the cluster would continue after `otento recover`.
 struct SurvivorChain {
-    Hash genesis;
+    sources::LedgerIdentity ledger;
     /// Newest block number, including blocks in the Raft log that the node has not applied yet.
     uint64_t head = 0;
     uint64_t generation = 0;
@@ -26,7 +27,7 @@ enum class RecoverObjection {
     none,
     /// The archive is absent, damaged or cannot be compared with this node's chain.
     unreadable,
-    other_chain,       ///< The archive has a different genesis block from this node.
+    other_chain,       ///< The archive belongs to another ledger.
     later_generation,  ///< The chain has already been restored or recovered without this node.
     /// The archive has blocks that the surviving node lacks or that differ from the node's own.
     blocks_lost,

@@ -15,7 +15,7 @@ class RecoverCheckTest : public ::testing::Test {
 
     RecoverCheck check(const std::vector<Bytes>& own, uint64_t head, uint64_t generation = 0) {
         return check_recovery(
-            store, {.genesis = archive::testing::hash_of(own[0]),
+            store, {.ledger = {archive::testing::hash_of(own[0]), chain_id},
                     .head = head,
                     .generation = generation,
                     .hash_of = [&own](uint64_t number) {
@@ -27,6 +27,7 @@ class RecoverCheckTest : public ::testing::Test {
 
     const std::vector<Bytes> blocks = archive::testing::make_blocks(40);
     archive::testing::MemoryStore store;
+    uint64_t chain_id = 1337;
 };
 
 TEST_F(RecoverCheckTest, accepts_a_survivor_that_has_every_archived_block) {
@@ -50,6 +51,12 @@ TEST_F(RecoverCheckTest, rejects_a_survivor_of_an_earlier_generation) {
     EXPECT_EQ(check(blocks, 29, 6).objection, RecoverObjection::later_generation);
     EXPECT_EQ(check(blocks, 29, 6).generation, 7);
     EXPECT_EQ(check(blocks, 29, 7).objection, RecoverObjection::none);
+}
+
+TEST_F(RecoverCheckTest, rejects_an_archive_with_another_chain_id) {
+    chain_id = 7;
+    EXPECT_EQ(check(blocks, 29).objection, RecoverObjection::other_chain);
+    EXPECT_THAT(check(blocks, 29).text, ::testing::HasSubstr("the chain ID 1337 instead of 7"));
 }
 
 TEST(ArchiveRejection, has_one_code_for_each_objection) {

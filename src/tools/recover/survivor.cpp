@@ -35,7 +35,8 @@ Result<SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain
             return Result<void, std::string>();
         }));
     const uint64_t applied = chain.head_number();
-    SurvivorChain out{.genesis = chain.genesis_hash(), .head = applied + hashes.size() - 1};
+    SurvivorChain out{.ledger = {chain.genesis_hash(), chain.config().chain_id},
+                      .head = applied + hashes.size() - 1};
     out.hash_of = [&chain, applied, hashes = std::move(hashes)](uint64_t number) {
         return number >= applied ? std::optional(hashes.at(number - applied))
                                  : chain.view()->hash_of(number).value_or(std::nullopt);

@@ -56,10 +56,10 @@ ToolResult<void> check_datadir(const config::NodeOptions& options,
     }
     TRY(const auto document, with_code(TOOL_DATADIR_UNUSABLE, archiver::read_genesis_document(
                                                                   *text, directory.genesis())));
-    if (document.identity.genesis != identity.genesis) {
-        return datadir_conflict(fmt::format(
-            "{} holds another chain: its genesis block is {}, but the archive's is {}",
-            directory.root, to_hex0x(document.identity.genesis), to_hex0x(identity.genesis)));
+    const auto check =
+        sources::check_source({directory.root, document.identity.ledger()}, identity.ledger());
+    if (check.is_foreign()) {
+        return datadir_conflict(check.problem);
     }
     return {};
 }

@@ -131,6 +131,14 @@ export class Operations {
         assert.deepEqual(new Set(this.ecs.running().map((task) => task.env.OTENTO_JOIN_TOKEN)), new Set([after]));
     }
 
+    /** Runs `otento fork` as the manual describes it: on a task's operator port, with the secret that the join token gives. */
+    async fork(command, flags = '') {
+        const { account } = this;
+        const url = `http://${this.#pick(this.ecs.running()).host}:${account.ports.OTENTO_OPERATOR_PORT}`;
+        return account.shell(withValue(operatePage('Call operator methods'), 'status http://10.0.1.17:8551', `${command} ${url} ${flags}`)
+            .replace('TOKEN_SECRET', account.outputs.TokenSecret));
+    }
+
     async scale(nodes = this.ecs.settings.desired === 3 ? 5 : 3) {
         await this.deploy(`Nodes=${nodes}`);
         await this.settle();

@@ -56,6 +56,9 @@ std::optional<std::string> NodeTransport::result_of(const std::string& method,
     if (method == "eth_blockNumber" || (method == "otento_awaitBlock" && script_.otento)) {
         return quoted(to_quantity(script_.head));
     }
+    if (method == "eth_chainId" && script_.chain_id != 0) {
+        return quoted(to_quantity(script_.chain_id));
+    }
     if (method == "debug_getRawBlock") {
         const uint64_t number = number_of(params);
         return number > script_.head ? "null" : quoted(to_hex0x(block(number)));

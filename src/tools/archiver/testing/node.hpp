@@ -27,6 +27,7 @@ struct NodeScript {
     char member = 'a';      ///< The hex digit that fills the key of its only member.
     bool raft = true;       ///< Whether the node serves the raft RPC module.
     std::string unready{};  ///< The code in otento_status if the node is not ready.
+    uint64_t chain_id = 0;  ///< 0 if the node does not serve eth_chainId.
 };
 
 class NodeTransport final : public client::Transport {
