@@ -50,7 +50,10 @@ notify::Options notify_options(const WalletOptions& options) {
                      .user = options.smtp_user,
                      .password = environment_variable("OTENTO_SMTP_PASSWORD"),
                      .ca_file = options.smtp_ca_file,
-                     .allow_plaintext = options.smtp_allow_plaintext},
+                     .allow_plaintext = options.smtp_allow_plaintext,
+                     .token_url = options.smtp_token_url,
+                     .client = options.smtp_client,
+                     .scope = options.smtp_scope},
             .slack = {.token = environment_variable("OTENTO_SLACK_TOKEN"),
                       .api_url = options.slack_url},
             .allow_private_webhooks = options.webhooks_allow_private};
@@ -70,7 +73,10 @@ wallet_service::ServeOptions serve_options(const WalletOptions& options,
                          .public_url = options.url,
                          .groups_claim = options.groups_claim,
                          .discovery = options.discovery,
-                         .trust_emails = options.trust_provider_emails},
+                         .trust_emails = options.trust_provider_emails,
+                         .email_claim = options.email_claim,
+                         .omits_empty_groups = options.omits_empty_groups,
+                         .other_clients = options.other_clients},
             .client_secret_file = options.client_secret_file,
             .chat_secret_file = options.chat_secret_file,
             .admin_group = options.admin_group,
@@ -115,9 +121,11 @@ wallet_service::Status run_subcommand(std::string_view name, const WalletOptions
     TRY(auto access,
         api::check_access_settings({.login = {.first_admins = options.first_admins,
                                               .domains = options.login_domains,
-                                              .provisioned_only = options.provisioned_only},
+                                              .provisioned_only = options.provisioned_only,
+                                              .group_role_days = options.group_role_days},
                                     .rate_limit = options.rate_limit,
-                                    .chat_url = options.chat_url}));
+                                    .chat_url = options.chat_url,
+                                    .colleague_addresses = options.colleague_addresses}));
     if (options.init) {
         TRY_VOID(init_wallet(init_options(options, true), environment));
     }

@@ -115,6 +115,31 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .help = "Treat an email address as verified if the identity provider does not say whether "
                  "it is, as Entra does; set it only if users cannot choose their own address",
          .commands = {"serve"}},
+        {.names = {"email-claim"},
+         .value = {text, options.email_claim},
+         .help = "Token claim that holds the address of a user without the claim email, such as "
+                 "preferred_username; set it only if users cannot choose its value",
+         .commands = {"serve"}},
+        {.names = {"omits-empty-groups"},
+         .value = {toggle, options.omits_empty_groups},
+         .help = "Treat a login without the groups claim as being in no group; this always applies "
+                 "to the claim cognito:groups",
+         .commands = {"serve"}},
+        {.names = {"group-role-days"},
+         .value = {number, options.group_role_days},
+         .help = "Number of days after which a role from a login's groups ends unless a newer "
+                 "token confirms it; 0 means never",
+         .commands = {"serve"}},
+        {.names = {"other-clients"},
+         .value = {cli::ValueKind::words, options.other_clients},
+         .help = "OAuth client IDs of other applications whose tokens may use the API",
+         .commands = {"serve"}},
+        {.names = {"colleague-addresses"},
+         .value = {text, options.colleague_addresses},
+         .help =
+             "Whether employees see their colleagues' ledger addresses, which reveal balances: "
+             "show or hide (default: hide, but show for a wallet that an earlier release created)",
+         .commands = {"serve"}},
         {.names = {"login-domains"},
          .value = {cli::ValueKind::words, options.login_domains},
          .help = "Admit only users with a verified email address in one of these domains (default: "
@@ -127,7 +152,8 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .commands = {"serve"}},
         {.names = {"rate-limit"},
          .value = {number, options.rate_limit},
-         .help = "Maximum number of API requests per second from one user, averaged over ten "
+         .help = "Maximum number of API requests per second from one user, or from one address "
+                 "without a login, averaged over ten "
                  "seconds; 0 means no limit",
          .commands = {"serve"}},
         {.names = {"chat-url"},
@@ -161,6 +187,19 @@ std::vector<cli::Flag> wallet_flags(WalletOptions& options, cli::Arguments& argu
          .value = {path, options.smtp_password_file},
          .help = "File that contains the password for the mail server (default: the variable "
                  "OTENTO_SMTP_PASSWORD)",
+         .commands = {"serve"}},
+        {.names = {"smtp-token-url"},
+         .value = {text, options.smtp_token_url},
+         .help = "OAuth token endpoint for the mail server; --smtp-password is then the client "
+                 "secret (default: log in by password)",
+         .commands = {"serve"}},
+        {.names = {"smtp-client"},
+         .value = {text, options.smtp_client},
+         .help = "OAuth client ID for the mail server",
+         .commands = {"serve"}},
+        {.names = {"smtp-scope"},
+         .value = {text, options.smtp_scope},
+         .help = "OAuth scope for the mail server",
          .commands = {"serve"}},
         {.names = {"smtp-ca"},
          .value = {path, options.smtp_ca_file},

@@ -37,6 +37,11 @@ struct WalletOptions {
     std::string admin_group{};
     std::string auditor_group{};
     bool trust_provider_emails = false;
+    std::string email_claim{};
+    bool omits_empty_groups = false;
+    uint32_t group_role_days = 30;
+    std::vector<std::string> other_clients{};
+    std::string colleague_addresses{};
     std::vector<std::string> first_admins{};
     std::vector<std::string> login_domains{};
     bool provisioned_only = false;
@@ -50,6 +55,9 @@ struct WalletOptions {
     std::string smtp_user{};
     std::string smtp_password_file{};
     std::string smtp_ca_file{};
+    std::string smtp_token_url{};
+    std::string smtp_client{};
+    std::string smtp_scope = "https://outlook.office365.com/.default";
     bool smtp_allow_plaintext = false;
     bool webhooks_allow_private = false;
 };

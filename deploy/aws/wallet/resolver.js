@@ -109,6 +109,8 @@ export function request(ctx) {
     const token = ctx.request.headers.authorization;
     const headers = { Authorization: token.startsWith('Bearer ') ? token : `Bearer ${token}` };
     if (ctx.request.headers['otento-language']) headers['Otento-Language'] = ctx.request.headers['otento-language'];
+    // Without the field, an allowance goes to every user, so a null must not pass as that.
+    if (ctx.args.people === null) util.error("the field 'people' must be an array", 'Refused', null, { code: 'INVALID_REQUEST' });
     const fields = {};
     for (const name of Object.keys(ctx.args).filter((one) => ctx.args[one] !== null)) {
         if (name === 'once') headers['Idempotency-Key'] = ctx.args.once;

@@ -99,7 +99,9 @@ Outcome<payments::User> user_for_identity(Context& context, sql::Database& datab
                                       .name = identity.name,
                                       .email = identity.email,
                                       .email_verified = identity.email_verified,
-                                      .group_role = role_for_groups(context.settings, identity)},
+                                      .group_role = role_for_groups(context.settings, identity),
+                                      .is_login = identity.is_login,
+                                      .issued_s = identity.issued_s},
                                      context.settings.access.login);
     if (!user && (user.error().code == payments::LOGIN_NOT_ALLOWED ||
                   user.error().code == payments::EMAIL_NOT_VERIFIED)) {
@@ -134,7 +136,35 @@ Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& da
     return session;
 }
 
+Outcome<void> admit_anonymous(Context& context, const net::HttpRequest& http) {
+    // A proxy appends its client's address. Any client can send that header too, so a second limit
+    // covers all requests from one peer.
+    constexpr uint64_t CLIENTS_PER_PEER = 10;
+    constexpr size_t ADDRESS_BYTES_MAX = 64;
+    const auto header = std::ranges::find(http.own_headers, "x-forwarded-for",
+                                          &std::pair<std::string, std::string>::first);
+    const std::string client =
+        header == http.own_headers.end()
+            ? ""
+            : header->second.substr(header->second.rfind(',') + 1, ADDRESS_BYTES_MAX);
+    const uint32_t limit = context.settings.access.rate_limit;
+    const auto peer_limit =
+        static_cast<uint32_t>(std::min<uint64_t>(limit * CLIENTS_PER_PEER, UINT32_MAX));
+    RateLimiter& limiter = context.access.rate_limiter;
+    const uint64_t now_ns = SystemClock().monotonic_ns();
+    if (limiter.admit(fmt::format("client {} {}", http.remote, client), limit, now_ns) &&
+        limiter.admit("peer " + http.remote, peer_limit, now_ns)) {
+        return {};
+    }
+    return Err(Error(
+        payments::RATE_LIMITED,
+        fmt::format("you have sent more than {} requests per second; retry in a second", limit)));
+}
+
 Outcome<void> authorize(const Route& route, const Request& request) {
+    if (!request.session || route.access == Access::anonymous) {
+        TRY_VOID(admit_anonymous(request.context, request.http));
+    }
     if (route.access == Access::anonymous) {
         return {};
     }
@@ -164,7 +194,10 @@ Outcome<void> authorize(const Route& route, const Request& request) {
     const std::vector<std::string>& scopes = request.session->scopes;
     if (!scopes.empty()) {
         const std::string_view scope = required_scope(route);
-        if (!scope.empty() && std::ranges::find(scopes, scope) != scopes.end()) {
+        const auto has = [&](std::string_view wanted) {
+            return !wanted.empty() && std::ranges::count(scopes, wanted) != 0;
+        };
+        if (has(scope) || (route.method == "GET" && has(route.scope))) {
             return {};
         }
         return reject(RejectionReason::scope_not_allowed, payments::INSUFFICIENT_SCOPE,

@@ -12,6 +12,9 @@ namespace otento::api {
 /// Returns true if the request carries a token of the identity provider. Verifying it may have to
 /// wait for the provider.
 [[nodiscard]] bool has_provider_token(const Context& context, const net::HttpRequest& http);
+/// Applies the rate limit to a request without a login, by the client's IP address.
+[[nodiscard]] payments::Outcome<void> admit_anonymous(Context& context,
+                                                      const net::HttpRequest& http);
 /// Checks the caller's request rate and role, and the scopes of an API token or the CSRF token of a
 /// browser.
 [[nodiscard]] payments::Outcome<void> authorize(const Route& route, const Request& request);

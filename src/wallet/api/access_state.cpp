@@ -26,6 +26,10 @@ Result<AccessSettings, std::string> check_access_settings(AccessSettings setting
         }
         typed = email.substr(2);
     }
+    if (const std::string& mode = settings.colleague_addresses;
+        !mode.empty() && mode != "show" && mode != "hide") {
+        return Err(fmt::format("invalid --colleague-addresses: '{}' is not show or hide", mode));
+    }
     std::string& url = settings.chat_url;
     if (!url.empty() && !url.starts_with("https://") && !url.starts_with("http://")) {
         return Err(fmt::format("invalid --chat-url: '{}' is not an HTTP or HTTPS URL", url));
@@ -40,6 +44,10 @@ Result<AccessSettings, std::string> check_access_settings(AccessSettings setting
 bool RateLimiter::admit(const std::string& user_id, uint32_t per_second, uint64_t now_ns) {
     constexpr uint64_t BURST_NS = 10 * NS_PER_SECOND;
     return per_second == 0 || busy_until_ns_.with([&](auto& users) {
+        if (users.size() > prune_size_) {
+            std::erase_if(users, [&](const auto& user) { return user.second < now_ns; });
+            prune_size_ = std::max(prune_size_, 2 * users.size());
+        }
         uint64_t& busy_until_ns = users[user_id];
         const uint64_t end_ns = std::max(busy_until_ns, now_ns) + NS_PER_SECOND / per_second;
         if (end_ns > now_ns + BURST_NS) {

@@ -17,6 +17,11 @@ struct AccessSettings {
     uint32_t rate_limit = 1'000;
     /// If it is not empty, delayed chat replies go only to URLs below this one instead of Slack's.
     std::string chat_url{};
+    /// "show" or "hide": whether employees see their colleagues' ledger addresses. Server::open()
+    /// replaces an empty value with the database's default.
+    std::string colleague_addresses{};
+
+    [[nodiscard]] bool shows_addresses() const { return colleague_addresses == "show"; }
 };
 /// Normalizes the addresses and domains that the operator typed, or says which setting is invalid.
 [[nodiscard]] Result<AccessSettings, std::string> check_access_settings(AccessSettings settings);
@@ -30,6 +35,8 @@ class RateLimiter {
   private:
     /// For each user, the time at which their requests so far would have ended at the allowed rate.
     Guarded<std::unordered_map<std::string, uint64_t>> busy_until_ns_;
+    /// The number of entries above which idle ones are removed. The same lock guards it.
+    size_t prune_size_ = 10'000;
 };
 
 /// The rejections for one reason and one user that are not in the database yet.

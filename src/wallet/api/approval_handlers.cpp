@@ -8,6 +8,8 @@
 namespace otento::api {
 namespace {
 
+constexpr size_t RECIPIENTS_LISTED_MAX = 200;
+
 HandlerResult post_approval_limit(Request& request) {
     TRY(const uint256 limit,
         payments::parse_coin_amount(request.context.coin, request.value("amount")));
@@ -51,7 +53,14 @@ HandlerResult get_proposals(Request& request) {
         TRY(const std::string description,
             payments::describe_action(request.admin_context(), proposal.action));
         out.key("description").string(request.translate(description));
-        out.key("details").begin_object();
+        TRY(const auto ids, payments::proposal_recipients(request.database, proposal.id));
+        out.key("recipients").begin_array();
+        for (const std::string& id :
+             std::span(ids).first(std::min(ids.size(), RECIPIENTS_LISTED_MAX))) {
+            TRY(const std::string label, payments::user_label(request.database, id));
+            out.string(label);
+        }
+        out.end_array().key("details").begin_object();
         for (const auto& [name, value] : proposal.action.details) {
             out.key(name).string(value);
         }
@@ -128,7 +137,8 @@ void add_approval_routes(std::vector<Route>& out) {
          .description = "List the proposals that await a second administrator",
          .response_description =
              "The proposals that await approval, oldest first. The kind is "
-             "mint, burn, grant, payroll, limit, schedule, raise, reversal or leaver. The field "
+             "mint, burn, grant, payroll, limit, schedule, raise, reversal, refund or leaver. "
+             "The field 'recipients' names up to 200 of them. The field "
              "'note' is the "
              "message of a mint or burn, the reason for a reversal, or the name of a "
              "payroll batch. "

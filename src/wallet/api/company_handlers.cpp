@@ -10,6 +10,8 @@
 
 #include <fmt/format.h>
 
+#include <charconv>
+
 namespace otento::api {
 namespace {
 
@@ -26,6 +28,7 @@ net::HttpResponse company_response(const Company& company) {
     out.key("language").string(to_string(company.language));
     out.key("leaverBalance")
         .string(company.leaver_balance == LeaverBalance::burn ? "burn" : "keep");
+    out.key("leaverGraceDays").number(company.leaver_grace_days);
     out.key("values").begin_array();
     for (const payments::CompanyValue& value : company.values) {
         out.begin_object().key("id").string(value.id);
@@ -68,6 +71,13 @@ payments::Outcome<void> apply_company_field(const Request& request, std::string_
         company.values.clear();
         for (const std::string& text : request.list) {
             company.values.push_back(parse_company_value(text));
+        }
+    } else if (name == "leaverGraceDays") {
+        const char* const end = value.data() + value.size();
+        const auto parsed = std::from_chars(value.data(), end, company.leaver_grace_days);
+        if (parsed.ec != std::errc() || parsed.ptr != end || company.leaver_grace_days > 3'650) {
+            return Err(payments::Error(payments::INVALID_REQUEST,
+                                       "the grace period must be 0 to 3650 days"));
         }
     } else if (name == "language") {
         const auto language = payments::language_from(value);
@@ -135,6 +145,8 @@ void add_company_routes(std::vector<Route>& out) {
                     {"timeZone", "An IANA time zone, such as Asia/Tokyo", false},
                     {"language", "The default language: en or ja", false},
                     {"leaverBalance", "What happens to the coins of a disabled user: keep or burn",
+                     false},
+                    {"leaverGraceDays", "The number of days after which those coins are burned",
                      false},
                     {"values",
                      "Up to 12 company values. Each has an ID, an English name and a Japanese "

@@ -39,6 +39,8 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {payments::NOT_ATTESTED_YET, 409},
     {payments::ATTESTATION_NOT_SET_UP, 409},
     {payments::PROPOSAL_NOT_FOUND, 404},
+    {payments::PROPOSAL_GROWN, 409},
+    {payments::MASTER_KEY_MISMATCH, 503},
     {payments::PAYROLL_NOT_FOUND, 404},
     {payments::PAYROLL_CHANGED, 409},
     {payments::ROUTE_NOT_FOUND, 404},

@@ -96,16 +96,34 @@ payments::Outcome<payments::HistoryFilter> read_history_filter(const Request& re
     return out;
 }
 
+/// Removes the ledger addresses of other users, unless the caller may see them.
+void hide_colleague_addresses(const Request& request, std::vector<payments::Entry>& entries) {
+    if (request.caller().role != payments::Role::user ||
+        request.context.settings.access.shows_addresses()) {
+        return;
+    }
+    for (payments::Entry& entry : entries) {
+        for (payments::Party* party : {&entry.from, &entry.to}) {
+            if (!party->id.empty() && party->id != request.caller().id) {
+                party->address.clear();
+            }
+        }
+    }
+}
+
 /// Reads the caller's history. Only administrators get the messages of hidden posts.
 payments::Outcome<std::vector<payments::Entry>> read_own_history(
     const Request& request, const payments::HistoryFilter& filter, int64_t limit) {
     TRY(auto entries,
         payments::read_merged_history(request.database, request.caller(), filter, limit));
+    const bool is_admin = request.caller().role == payments::Role::admin;
     for (payments::Entry& entry : entries) {
-        if (entry.hidden && request.caller().role != payments::Role::admin) {
+        if (entry.hidden && !is_admin) {
             entry.note.clear();
+            entry.category = entry.category == payments::REACTION_CATEGORY ? entry.category : "";
         }
     }
+    hide_colleague_addresses(request, entries);
     return entries;
 }
 
@@ -142,7 +160,8 @@ std::string entries_json(const std::vector<payments::Entry>& entries, unsigned d
 
 HandlerResult get_feed(Request& request) {
     TRY(const payments::HistoryFilter filter, read_history_filter(request));
-    TRY(const auto entries, payments::read_feed(request.database, filter, HISTORY_PAGE_SIZE));
+    TRY(auto entries, payments::read_feed(request.database, filter, HISTORY_PAGE_SIZE));
+    hide_colleague_addresses(request, entries);
     return json(entries_json(entries, request.context.coin.decimals));
 }
 

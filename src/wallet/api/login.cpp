@@ -4,6 +4,7 @@
 #include <common/jwt/sign.hpp>
 #include <wallet/api/access.hpp>
 #include <wallet/api/errors.hpp>
+#include <wallet/payments/user_changes.hpp>
 #include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
@@ -66,7 +67,11 @@ payments::Outcome<net::HttpResponse> start_session(Context& context, sql::Databa
     if (!user.active) {
         report_rejection(context, database, payments::RejectionReason::disabled_user_login,
                          user.id);
-        return plain_text(403, "Your account is disabled. Contact an administrator.");
+        TRY(const auto conflict, payments::find_conflict(database, user.id));
+        return plain_text(403, conflict
+                                   ? "Another account has your email address. An administrator "
+                                     "has been asked to check whether it is yours."
+                                   : "Your account is disabled. Contact an administrator.");
     }
     TRY(const std::string token, payments::begin_session(database, user));
     net::HttpResponse out = redirect("/");
@@ -169,6 +174,10 @@ bool handle_login_route(Context& context, const net::HttpRequest& http,
     if (!context.settings.provider || http.method != "GET" ||
         (path != "/login" && path != "/callback")) {
         return false;
+    }
+    if (const auto admitted = admit_anonymous(context, http); !admitted) {
+        respond(error_response(admitted.error()));
+        return true;
     }
     const bool queued =
         context.access.logins.try_post([&context, http, respond, begins = path == "/login"] {

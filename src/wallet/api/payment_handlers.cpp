@@ -3,6 +3,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/api/access.hpp>
+#include <wallet/payments/events.hpp>
 #include <wallet/payments/history.hpp>
 
 #include <charconv>
@@ -100,6 +101,10 @@ template <payments::Kind KIND>
 HandlerResult post_payment(Request& request) {
     TRY(const uint256 amount,
         payments::parse_coin_amount(request.context.coin, request.value("amount")));
+    if (KIND == payments::Kind::bonus && request.value("category") == payments::REACTION_CATEGORY) {
+        return Err(payments::Error(payments::INVALID_REQUEST,
+                                   "the category 'reaction' is reserved; react to a post instead"));
+    }
     TRY_VOID(request.context.intake.submit(
         {.caller = request.caller(),
          .request = {.kind = KIND,

@@ -102,9 +102,8 @@ payments::Outcome<void> write_payroll_line(jsonrpc::Writer& out, const Request& 
 HandlerResult batch_response(Request& request, PayrollBatch batch, const LinePage& page) {
     const unsigned decimals = request.context.coin.decimals;
     TRY(const auto results, payments::read_payroll_results(request.database, batch));
-    TRY(const auto usage,
-        payments::read_limit_usage(request.database, request.caller().id, payments::now_ms()));
     const payments::PayrollTotals totals = payments::sum_payroll(results);
+    TRY(const auto clearance, payments::clear_supply_change(request.admin_context(), totals.due));
     if (batch.state == PayrollBatch::State::ready && totals.due_people == 0) {
         batch.state = PayrollBatch::State::done;  // For example after a database restore.
     }
@@ -112,7 +111,8 @@ HandlerResult batch_response(Request& request, PayrollBatch batch, const LinePag
     write_batch_members(out.begin_object(), batch, decimals);
     out.key("duePeople").number(totals.due_people);
     out.key("due").string(money::format_amount(totals.due, decimals));
-    out.key("needsApproval").boolean(!totals.is_approved && !usage.allows(totals.due));
+    out.key("needsApproval")
+        .boolean(!totals.is_approved && clearance == payments::Clearance::proposal);
     out.key("paidPeople").number(totals.paid_people);
     out.key("paid").string(money::format_amount(totals.paid, decimals));
     out.key("failed").number(totals.failed);

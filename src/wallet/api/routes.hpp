@@ -89,7 +89,8 @@ struct Route {
     std::string_view alias_of{};
     /// False if the route grants access, so that an API token could use it to exceed its scopes.
     bool accepts_api_tokens = true;
-    /// The scope that lets an API token use a POST route outside /api/admin/. Empty means none.
+    /// The scope that lets an API token use a route outside /api/admin/. Empty means none. The
+    /// scope `read` also allows every such GET route.
     std::string_view scope{};
     /// True if the handler waits for a node, so that it must not run on an HTTP thread.
     bool reads_ledger = false;
@@ -136,8 +137,9 @@ inline constexpr std::string_view USER_PAGE_RESPONSE =
 [[nodiscard]] net::HttpResponse json(std::string body);
 /// Writes a user as a JSON object.
 void write_user(jsonrpc::Writer& out, const payments::User& user);
-/// Writes a user as colleagues see them, which is without an unverified email address.
-void write_colleague(jsonrpc::Writer& out, const payments::User& user);
+/// Writes a user as colleagues see them, which is without an unverified email address and, unless
+/// the operator allows it, without the ledger address.
+void write_colleague(jsonrpc::Writer& out, const Context& context, const payments::User& user);
 /// Responds with the page of users that the fields `find`, `limit` and `after` select. Only the
 /// list for administrators has disabled users and unverified addresses.
 [[nodiscard]] HandlerResult respond_with_users(Request& request, bool for_admin);

@@ -134,6 +134,14 @@ Result<std::unique_ptr<Server>, std::string> Server::open(const std::string& add
         return Err(std::string(secret.error().text));
     }
     with_secret.shared_secret = *std::move(secret);
+    if (std::string& mode = with_secret.access.colleague_addresses; mode.empty()) {
+        mode = payments::read_metadata(**database, payments::COLLEAGUE_ADDRESSES_KEY).value_or("");
+    }
+    // A separate signer may start later than the wallet.
+    if (const auto checked = payments::check_master_key(**database, *settings.signer);
+        !checked && checked.error().code != payments::SIGNER_UNAVAILABLE) {
+        return Err(checked.error().text);
+    }
     auto out = std::make_unique<HttpWalletServer>(with_secret, *std::move(coin));
     TRY_VOID(out->listen(host, port));
     return std::unique_ptr<Server>(std::move(out));

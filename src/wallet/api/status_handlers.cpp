@@ -95,7 +95,8 @@ void add_status_routes(std::vector<Route>& out) {
                    .response_description = "The payment backlog, the state of the index and the "
                                            "load of this instance, in the Prometheus text format.",
                    .handler = get_metrics,
-                   .content_type = "text/plain"});
+                   .content_type = "text/plain",
+                   .scope = "metrics"});
 }
 
 }  // namespace otento::api

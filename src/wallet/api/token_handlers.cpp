@@ -52,7 +52,7 @@ void add_token_routes(std::vector<Route>& out) {
                         "'Authorization: Bearer TOKEN'",
          .fields = {{"name", "A unique name for the token"},
                     {"scopes",
-                     "One or more of read, pay, bonus and admin. The scope office is a "
+                     "One or more of read, pay, bonus, metrics and admin. The scope office is a "
                      "deprecated alias of admin",
                      true, true},
                     {"days",

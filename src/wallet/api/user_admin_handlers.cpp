@@ -110,10 +110,10 @@ HandlerResult get_user_proposals(Request& request) {
 }
 
 HandlerResult post_user_approval(Request& request) {
-    TRY_VOID(
+    TRY(const std::string proposal_id,
         payments::approve_user_proposal(request.database, request.caller(), request.value("id")));
     request.context.wake_jobs();
-    return json("{}");
+    return proposal_id.empty() ? json("{}") : user_change_proposed(proposal_id);
 }
 
 HandlerResult post_user_withdrawal(Request& request) {

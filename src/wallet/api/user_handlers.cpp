@@ -51,14 +51,16 @@ payments::Outcome<void> check_demo_request(const Request& request) {
     return {};
 }
 
-void write_user_fields(jsonrpc::Writer& out, const payments::User& user) {
+void write_user_fields(jsonrpc::Writer& out, const payments::User& user, bool with_address) {
     out.key("id").string(user.id);
     out.key("name").string(user.name);
     out.key("email").string(user.email);
     out.key("emailVerified").boolean(user.email_trusted);
     out.key("role").string(to_string(user.role));
+    out.key("roleSource")
+        .string(user.role == payments::Role::user ? "" : to_string(user.role_source));
     out.key("active").boolean(user.active);
-    out.key("address").data(user.address);
+    out.key("address").string(with_address ? to_hex0x(user.address) : "");
     out.key("mergedInto").string(user.merged_into);
     out.key("department").string(user.department);
     out.key("reading").string(user.reading);
@@ -154,12 +156,14 @@ HandlerResult get_users(Request& request) {
 
 void write_user(jsonrpc::Writer& out, const payments::User& user) {
     out.begin_object();
-    write_user_fields(out, user);
+    write_user_fields(out, user, true);
     out.end_object();
 }
 
-void write_colleague(jsonrpc::Writer& out, const payments::User& user) {
-    write_user(out, without_unverified_email(user));
+void write_colleague(jsonrpc::Writer& out, const Context& context, const payments::User& user) {
+    write_user_fields(out.begin_object(), without_unverified_email(user),
+                      context.settings.access.shows_addresses());
+    out.end_object();
 }
 
 HandlerResult respond_with_users(Request& request, bool for_admin) {
@@ -176,7 +180,8 @@ HandlerResult respond_with_users(Request& request, bool for_admin) {
     out.begin_array();
     for (const payments::User& user : page.users) {
         out.begin_object();
-        write_user_fields(out, for_admin ? user : without_unverified_email(user));
+        write_user_fields(out, for_admin ? user : without_unverified_email(user),
+                          for_admin || request.context.settings.access.shows_addresses());
         if (&user == &page.users.back() && !page.next.empty()) {
             out.key("next").string(page.next);
         }

@@ -21,10 +21,24 @@ payments::Outcome<bool> sweep_merged_coins(Context& context, sql::Database& data
     return payments::sweep_merged_accounts(database, context.signer(), context.coin, balance_of);
 }
 
+payments::Outcome<bool> end_old_roles(Context& context, sql::Database& database) {
+    TRY_VOID(payments::end_unconfirmed_roles(database, context.settings.access.login,
+                                             payments::now_ms()));
+    return false;
+}
+
+/// Repeats the check at the start, which a separate signer may have missed or may fail later.
+payments::Outcome<bool> check_signer(Context& context, sql::Database& database) {
+    TRY_VOID(payments::check_master_key(database, context.signer()));
+    return false;
+}
+
 }  // namespace
 
 void add_user_jobs(std::vector<Job>& out) {
     out.push_back({.name = "merged accounts", .run = sweep_merged_coins});
+    out.push_back({.name = "unconfirmed roles", .run = end_old_roles});
+    out.push_back({.name = "master key", .interval_ms = 60'000, .run = check_signer});
     out.push_back({.name = "chat replies", .run = post_chat_replies});
     out.push_back({.name = "rejection log", .run = flush_rejections});
 }

@@ -196,6 +196,19 @@ TEST_F(LocalSignerTest, behaves_the_same_through_a_socket) {
     }
 }
 
+TEST(Pkcs11Key, does_not_lock_the_token_with_a_wrong_pin) {
+    const std::string token =
+        std::filesystem::read_symlink("/proc/self/exe").replace_filename("libown_iv_token.so");
+    const auto seal_with = [&](const std::string& pin) -> Result<Bytes, std::string> {
+        TRY(const auto key,
+            open_device_key("pkcs11:object=key?module-path=" + token + "&pin-value=" + pin));
+        return key->seal(Bytes{1});
+    };
+    EXPECT_FALSE(seal_with("wrong"));
+    EXPECT_TRUE(seal_with("wrong").error().contains("has rejected this PIN"));
+    EXPECT_TRUE(seal_with("right"));
+}
+
 TEST(Pkcs11Key, keeps_the_iv_that_the_token_generates) {
     const std::string token =
         std::filesystem::read_symlink("/proc/self/exe").replace_filename("libown_iv_token.so");

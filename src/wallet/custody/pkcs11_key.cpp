@@ -2,6 +2,7 @@
 // https://docs.oasis-open.org/pkcs11/pkcs11-base/v2.40/pkcs11-base-v2.40.html
 #include <wallet/custody/device_key.hpp>
 
+#include <common/base/inbox.hpp>
 #include <common/base/random.hpp>
 #include <common/text/text_file.hpp>
 
@@ -12,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace otento::custody {
@@ -177,6 +179,11 @@ class Pkcs11Key final : public DeviceKey {
 
     Result<void, std::string> open_session(Module module, CK_SLOT_ID slot) {
         TRY(std::string pin, pin_of(uri_.get()));
+        // A token locks itself after a few wrong PINs, so no process tries one twice.
+        static Guarded<std::set<std::pair<CK_SLOT_ID, std::string>>> rejected;
+        if (rejected.with([&](const auto& pins) { return pins.contains({slot, pin}); })) {
+            return Err(std::string("the PKCS#11 token has rejected this PIN; correct the PIN"));
+        }
         CK_RV code = module->C_OpenSession(slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, nullptr,
                                            nullptr, &session_);
         if (code != CKR_OK) {
@@ -185,6 +192,9 @@ class Pkcs11Key final : public DeviceKey {
         module_ = module;
         code = module->C_Login(session_, CKU_USER, reinterpret_cast<unsigned char*>(pin.data()),
                                pin.size());
+        if (code == CKR_PIN_INCORRECT) {
+            rejected.with([&](auto& pins) { pins.emplace(slot, pin); });
+        }
         return code == CKR_OK || code == CKR_USER_ALREADY_LOGGED_IN
                    ? Result<void, std::string>{}
                    : Err(token_error("log in with the PIN", code));

@@ -29,7 +29,7 @@ HandlerResult respond_with_profile(Request& request, const payments::User& user)
     if (user.id == request.caller().id) {
         api::write_user(out, user);
     } else {
-        api::write_colleague(out, user);
+        api::write_colleague(out, request.context, user);
     }
     reopen_object(out);
     out.key("language").string(user.language ? to_string(*user.language) : "");

@@ -3,6 +3,8 @@
 #include <wallet/directory/profiles.hpp>
 #include <wallet/directory/scim_accounts.hpp>
 #include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/metadata.hpp>
+#include <wallet/payments/role_rules.hpp>
 #include <wallet/payments/user_changes.hpp>
 
 #include <fmt/format.h>
@@ -15,26 +17,31 @@ namespace {
 using payments::Role;
 using payments::User;
 
-constexpr std::string_view SELECT_GROUP_KEYS = R"(
-    SELECT g.name_key, g.external_id FROM scim_members m JOIN scim_groups g ON g.id = m.group_id
-    WHERE m.member = $1)";
+constexpr std::string_view SELECT_GROUPS_OF_MEMBER = R"(
+    SELECT g.name_key, g.first_name_key, g.external_id
+    FROM scim_members m JOIN scim_groups g ON g.id = m.group_id WHERE m.member = $1)";
 
-/// What identifies a group in the settings. Entra ID's tokens name a group by its externalId.
-struct GroupKeys {
-    std::string name_key;
-    std::string external_id;
-};
+/// Returns the highest role that the groups in these rows give.
+Role role_of_groups(const ScimContext& context, const std::vector<sql::Row>& rows) {
+    Role out = Role::user;
+    for (const sql::Row& row : rows) {
+        const payments::GroupKeys keys{row.text(0), row.text(1), row.text(2)};
+        out = std::max(out, names_group(context.admin_group, keys)     ? Role::admin
+                            : names_group(context.auditor_group, keys) ? Role::auditor
+                                                                       : Role::user);
+    }
+    return out;
+}
 
-Role role_of_keys(const ScimContext& context, const GroupKeys& group) {
-    const auto is_named = [&](std::string_view setting) {
-        // Keycloak's path "/staff" equals the name "staff".
-        setting.remove_prefix(setting.starts_with('/') ? 1 : 0);
-        return !setting.empty() &&
-               (lowercase(setting) == group.name_key || setting == group.external_id);
-    };
-    return is_named(context.admin_group)     ? Role::admin
-           : is_named(context.auditor_group) ? Role::auditor
-                                             : Role::user;
+/// The metadata key of the SCIM user who has left the group, but is the last administrator.
+constexpr const char* LAST_ADMIN_KEY = "scim last admin";
+
+/// Outdates the account's tokens. A new login can restore the role that the account has now, unless
+/// the request comes from a former administrator's token.
+ScimResult<void> require_new_login(const ScimContext& context, User account) {
+    account.role = may_give_roles(context) ? account.role : Role::user;
+    TRY_VOID(payments::forget_login_groups(context.database, account));
+    return {};
 }
 
 /// Returns true if the account is an administrator, and no other one has ever logged in. An account
@@ -61,13 +68,6 @@ ScimResult<void> record_scim_event(const ScimContext& context, const std::string
     return {};
 }
 
-/// Makes an account an administrator, or proposes it while an approval limit is set.
-ScimResult<void> request_admin_role(const ScimContext& context, const std::string& account_id) {
-    TRY_VOID(payments::request_user_update(context.database, context.admin, account_id,
-                                           {.role = Role::admin}));
-    return {};
-}
-
 ScimResult<void> cancel_admin_proposal(const ScimContext& context, const std::string& account_id) {
     TRY_VOID(context.database.run("DELETE FROM user_changes WHERE kind = 'admin' AND person = $1",
                                   {account_id}));
@@ -75,35 +75,52 @@ ScimResult<void> cancel_admin_proposal(const ScimContext& context, const std::st
 }
 
 ScimResult<void> assign_group_role(const ScimContext& context, const User& account, Role role) {
+    const payments::UserUpdate change{.role = role, .source = payments::RoleSource::scim};
     if (role == Role::admin) {
         TRY_VOID(record_scim_event(
             context,
             fmt::format("SCIM added {} to the administrators' group", account_label(account))));
-        return request_admin_role(context, account.id);
+        TRY_VOID(
+            payments::request_user_update(context.database, context.admin, account.id, change));
+        return {};
     }
-    TRY_VOID(payments::update_user(context.database, account.id, {.role = role}));
+    TRY_VOID(payments::update_user(context.database, account.id, change));
     return record_scim_event(
         context, fmt::format("SCIM gave {} the role {}", account_label(account), to_string(role)));
 }
 
 }  // namespace
 
-ScimResult<void> enable_account(const ScimContext& context, const std::string& account_id) {
-    TRY(const User account, find_profile(context.database, account_id));
+bool may_give_roles(const ScimContext& context) {
+    return context.admin.active && context.admin.role == Role::admin;
+}
+
+ScimResult<void> enable_account(const ScimContext& context, const std::string& account_id,
+                                bool is_proven) {
+    sql::Database& database = context.database;
+    TRY(const User account, find_profile(database, account_id));
     if (account.active) {
         return {};
     }
-    const bool was_admin = account.role == Role::admin;
-    TRY_VOID(
-        payments::update_user(context.database, account.id,
-                              {.role = was_admin ? Role::user : account.role, .active = true}));
+    if (account.id == context.admin.id) {
+        return Err(ScimError(403,
+                             "this token cannot enable its own creator; create a new token in the "
+                             "wallet"));
+    }
+    TRY_VOID(payments::update_user(database, account.id, {.role = Role::user, .active = true}));
+    TRY_VOID(require_new_login(context, account));
     TRY_VOID(record_scim_event(context, fmt::format("SCIM enabled {}", account_label(account))));
-    TRY_VOID(payments::mark_as_rehired(context.database, context.admin, account));
-    return was_admin ? request_admin_role(context, account.id) : ScimResult<void>{};
+    TRY_VOID(payments::mark_as_rehired(database, context.admin, account, is_proven));
+    TRY(const auto in_group,
+        database.run("SELECT 1 FROM scim_users WHERE person = $1 AND group_role = 'admin'",
+                     {account.id}));
+    if (!in_group.empty() && may_give_roles(context)) {
+        TRY_VOID(payments::propose_admin(database, context.admin, account));
+    }
+    return {};
 }
 
-ScimResult<void> disable_account(const ScimContext& context, const std::string& account_id,
-                                 bool is_deleted) {
+ScimResult<void> disable_account(const ScimContext& context, const std::string& account_id) {
     TRY(const User account, find_profile(context.database, account_id));
     TRY(const auto active_users,
         context.database.run("SELECT 1 FROM scim_users WHERE person = $1 AND active = 1",
@@ -118,8 +135,8 @@ ScimResult<void> disable_account(const ScimContext& context, const std::string& 
                              "one, and let them log in first"));
     }
     TRY_VOID(
-        payments::update_user(context.database, account.id,
-                              {.role = is_deleted ? Role::user : account.role, .active = false}));
+        payments::update_user(context.database, account.id, {.role = Role::user, .active = false}));
+    TRY_VOID(require_new_login(context, account));
     TRY_VOID(cancel_admin_proposal(context, account.id));
     TRY_VOID(payments::cancel_address_change(context.database, account.id));
     if (!account.active) {
@@ -128,30 +145,37 @@ ScimResult<void> disable_account(const ScimContext& context, const std::string& 
     return record_scim_event(context, fmt::format("SCIM disabled {}", account_label(account)));
 }
 
-Role role_of_group(const ScimContext& context, const Resource& group) {
-    return role_of_keys(context, {.name_key = lowercase(group.text("displayName")),
-                                  .external_id = group.text("externalId")});
+ScimResult<Role> role_of_group(const ScimContext& context, const std::string& group_id) {
+    TRY(const auto rows,
+        context.database.run(
+            "SELECT name_key, first_name_key, external_id FROM scim_groups WHERE id = $1",
+            {group_id}));
+    return role_of_groups(context, rows);
 }
 
 ScimResult<void> apply_group_role(const ScimContext& context, const std::string& user_id) {
     sql::Database& database = context.database;
     TRY(const auto users,
         database.run("SELECT person, group_role FROM scim_users WHERE id = $1", {user_id}));
-    TRY(const auto groups, database.run(SELECT_GROUP_KEYS, {user_id}));
-    Role given = Role::user;
-    for (const sql::Row& row : groups) {
-        given = std::max(given, role_of_keys(context, {row.text(0), row.text(1)}));
-    }
+    TRY(const auto groups, database.run(SELECT_GROUPS_OF_MEMBER, {user_id}));
+    const Role given = role_of_groups(context, groups);
     const Role earlier =
         users.empty() ? given : payments::role_from(users[0].text(1)).value_or(Role::user);
     if (given == earlier) {
         return {};
     }
+    if (given > earlier && !may_give_roles(context)) {
+        return Err(ScimError(403,
+                             "this token cannot give a role, because its creator is no longer an "
+                             "administrator; create a new token in the wallet"));
+    }
     TRY(const User account, find_profile(database, users[0].text(0)));
-    const Role role = account.role > std::max(given, earlier) ? account.role : given;
+    const payments::RoleGrant grant = payments::apply_group_change(
+        {account.role, account.role_source}, {payments::RoleSource::scim, earlier, given});
     if (earlier == Role::admin) {
         TRY(const bool is_last, is_last_admin(context, account));
         if (is_last) {
+            TRY_VOID(payments::write_metadata(database, LAST_ADMIN_KEY, user_id));
             return record_scim_event(
                 context, fmt::format("SCIM removed {} from the administrators' group, but the last "
                                      "administrator keeps the role",
@@ -159,12 +183,39 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
         }
         TRY_VOID(cancel_admin_proposal(context, account.id));
     }
-    if (role != account.role) {
-        TRY_VOID(assign_group_role(context, account, role));
+    if (given < earlier) {
+        TRY_VOID(payments::forget_login_groups(database, account));
+    }
+    if (grant.role == account.role && grant.source != account.role_source) {
+        TRY_VOID(payments::update_user(database, account.id,
+                                       {.role = grant.role, .source = grant.source}));
+    } else if (grant.role < account.role || (grant.role > account.role && account.active)) {
+        TRY_VOID(assign_group_role(context, account, grant.role));
     }
     TRY_VOID(database.run("UPDATE scim_users SET group_role = $2 WHERE id = $1",
                           {user_id, std::string(to_string(given))}));
     return {};
+}
+
+ScimResult<void> end_kept_admin_role(const ScimContext& context) {
+    sql::Database& database = context.database;
+    TRY(const std::string user_id, payments::read_metadata(database, LAST_ADMIN_KEY));
+    if (user_id.empty()) {
+        return {};
+    }
+    TRY(const auto rows, database.run("SELECT person FROM scim_users WHERE id = $1", {user_id}));
+    if (!rows.empty()) {
+        TRY(const User account, find_profile(database, rows[0].text(0)));
+        TRY(const bool is_last, is_last_admin(context, account));
+        if (is_last) {
+            return {};
+        }
+    }
+    return sql::transact(database, [&]() -> ScimResult<void> {
+        TRY_VOID(payments::lock_users(database));
+        TRY_VOID(payments::write_metadata(database, LAST_ADMIN_KEY, ""));
+        return apply_group_role(context, user_id);
+    });
 }
 
 }  // namespace otento::directory

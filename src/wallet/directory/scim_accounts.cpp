@@ -15,9 +15,27 @@
 namespace otento::directory {
 namespace {
 
+using payments::compare_known;
+using payments::Comparison;
 using payments::EmailHolder;
 using payments::EmailState;
+using payments::Evidence;
+using payments::Match;
 using payments::User;
+
+constexpr std::string_view SELECT_EMPLOYMENT = R"(
+    SELECT employee_number, rehired,
+           (SELECT max(active) FROM scim_users WHERE person = $1),
+           (SELECT count(*) FROM scim_users WHERE person = $1)
+               + (SELECT count(*) FROM scim_deleted_users WHERE person = $1)
+    FROM people WHERE id = $1)";
+
+/// Each finds leavers by the value $1: an employee number, a provider ID, or a user name.
+constexpr std::string_view SELECT_LEAVERS[] = {
+    "SELECT id FROM people WHERE employee_number = $1 AND employee_number <> '' LIMIT 10",
+    R"(SELECT person FROM scim_deleted_users WHERE external_id = $1
+       UNION SELECT person FROM scim_users WHERE external_id = $1 AND active = 0 LIMIT 10)",
+    "SELECT person FROM scim_deleted_users WHERE name_key = $1 LIMIT 10"};
 
 /// The first UTF-8 byte of kana, kanji and hangul is at least this.
 constexpr uint8_t FIRST_CJK_LEAD_BYTE = 0xe3;
@@ -58,73 +76,78 @@ ScimResult<bool> is_own_account(const ScimContext& context, const EmailHolder& h
         return true;
     }
     // A former address may belong to a new employee by now, unless a merge made it a former one.
+    // The directory has the current address of an account that it provisions.
+    TRY(const auto provisioned,
+        context.database.run("SELECT 1 FROM scim_users WHERE person = $1", {holder.user.id}));
     TRY(const auto merged, payments::merged_accounts(context.database, holder.user.id));
-    return std::ranges::any_of(merged, [&](const User& duplicate) {
-        return payments::normalize_email(duplicate.email) == email;
-    });
+    return provisioned.empty() && std::ranges::any_of(merged, [&](const User& duplicate) {
+               return payments::normalize_email(duplicate.email) == email;
+           });
 }
 
-/// Returns true if a disabled account belonged to an employee with another number.
-ScimResult<bool> is_predecessor(const ScimContext& context, const User& account,
-                                const Resource& user) {
-    const std::string& number = user.text("employeeNumber");
-    if (account.active || number.empty()) {
-        return false;
-    }
-    TRY(const auto deleted, context.database.run("SELECT employee_number FROM scim_deleted_users "
-                                                 "WHERE person = $1 ORDER BY deleted_ms DESC",
-                                                 {account.id}));
-    std::string earlier = deleted.empty() ? "" : deleted[0].text(0);
-    TRY(const auto current,
-        context.database.run("SELECT id FROM scim_users WHERE person = $1", {account.id}));
-    if (!current.empty()) {
-        TRY(const Resource other, load_resource(context, USER_TYPE, current[0].text(0)));
-        earlier = other.text("employeeNumber");
-    }
-    return !earlier.empty() && earlier != number;
+/// Completes the evidence about an account with what the wallet has stored, and decides.
+/// @param number  The employee number that the request gives the person, or an empty string.
+ScimResult<AccountMatch> judge(const ScimContext& context, User account, std::string_view number,
+                               Evidence evidence) {
+    TRY(const auto rows, context.database.run(SELECT_EMPLOYMENT, {account.id}));
+    const sql::Row& row = rows[0];
+    const bool is_provisioned = row.number(2) != 0;
+    evidence.owner_left =
+        row.number(1) != 0 || (!account.active && !is_provisioned && row.number(3) != 0);
+    evidence.employee_number = compare_known(row.text(0), number);
+    TRY(evidence, payments::with_account_use(context.database, account, evidence));
+    // A second SCIM user for a provisioned account is rejected, whoever it describes.
+    const bool is_taken = is_provisioned && !evidence.same_record;
+    return AccountMatch{
+        .account = std::move(account),
+        .match = is_taken ? Match::same_person : match_person(evidence),
+        .owner_left = evidence.owner_left,
+        .is_proven = evidence.employee_number == Comparison::same &&
+                     (!evidence.same_record || evidence.provider_id == Comparison::different)};
 }
 
-ScimResult<std::optional<User>> match_by_address(const ScimContext& context, const Resource& user) {
+/// Returns the accounts that have the user's address, with their relation to the user.
+ScimResult<std::vector<AccountMatch>> match_by_address(const ScimContext& context,
+                                                       const Resource& user) {
+    std::vector<AccountMatch> out;
     for (const std::string& email :
          {address_of(user), payments::normalize_email(user.text("userName"))}) {
         TRY(auto holders, payments::find_email_holders(context.database, email));
         for (EmailHolder& holder : holders) {
-            TRY(const bool is_own, is_own_account(context, holder, email, user));
-            TRY(const bool is_other_employee, is_predecessor(context, holder.user, user));
-            if (is_own && !is_other_employee) {
-                return std::optional(std::move(holder.user));
+            TRY(const bool has_address, is_own_account(context, holder, email, user));
+            if (has_address) {
+                TRY(out.emplace_back(), judge(context, std::move(holder.user),
+                                              user.text("employeeNumber"), {.same_address = true}));
             }
         }
     }
-    return std::optional<User>{};
+    return out;
 }
 
-/// Finds a returning employee whose address has changed.
-ScimResult<std::optional<User>> match_deleted_user(const ScimContext& context,
-                                                   const Resource& user) {
-    const std::pair<std::string_view, std::string> keys[] = {
-        {"employee_number", user.text("employeeNumber")},
-        {"external_id", user.text("externalId")},
-        {"name_key", address_of(user).empty() ? lowercase(user.text("userName")) : ""}};
-    for (const auto& [column, value] : keys) {
-        if (value.empty()) {
+/// Adds the disabled accounts of leavers who may be returning under another address.
+ScimResult<void> match_leavers(const ScimContext& context, const Resource& user,
+                               std::vector<AccountMatch>& out) {
+    const std::pair<std::string, Evidence> keys[] = {
+        {user.text("employeeNumber"), {}},
+        {user.text("externalId"), {.provider_id = Comparison::same}},
+        {address_of(user).empty() ? lowercase(user.text("userName")) : "", {.same_address = true}}};
+    for (size_t i = 0; i < std::size(keys); ++i) {
+        if (keys[i].first.empty()) {
             continue;
         }
-        TRY(const auto rows,
-            context.database.run(fmt::format("SELECT person FROM scim_deleted_users WHERE {} = $1 "
-                                             "ORDER BY deleted_ms DESC LIMIT 1",
-                                             column),
-                                 {value}));
-        if (rows.empty()) {
-            continue;
-        }
-        TRY(User account, find_profile(context.database, rows[0].text(0)));
-        TRY(const bool is_other_employee, is_predecessor(context, account, user));
-        if (!account.active && !is_other_employee) {
-            return std::optional(std::move(account));
+        TRY(const auto rows, context.database.run(SELECT_LEAVERS[i], {keys[i].first}));
+        for (const sql::Row& row : rows) {
+            TRY(User account, find_profile(context.database, row.text(0)));
+            if (!account.active) {
+                Evidence evidence = keys[i].second;
+                evidence.name = compare_known(payments::search_form(account.name),
+                                              payments::search_form(name_of(user)));
+                TRY(out.emplace_back(),
+                    judge(context, std::move(account), user.text("employeeNumber"), evidence));
+            }
         }
     }
-    return std::optional<User>{};
+    return {};
 }
 
 ScimResult<void> copy_address(const ScimContext& context, const User& account,
@@ -171,12 +194,32 @@ std::string address_of(const Resource& user) {
     return out;
 }
 
-ScimResult<std::optional<User>> match_account(const ScimContext& context, const Resource& user) {
-    TRY(auto account, match_by_address(context, user));
-    if (account) {
-        return account;
+ScimResult<std::optional<AccountMatch>> match_account(const ScimContext& context,
+                                                      const Resource& user) {
+    TRY(auto candidates, match_by_address(context, user));
+    TRY_VOID(match_leavers(context, user, candidates));
+    for (const Match wanted : {Match::same_person, Match::conflict}) {
+        if (auto found = std::ranges::find(candidates, wanted, &AccountMatch::match);
+            found != candidates.end()) {
+            return std::optional(std::move(*found));
+        }
     }
-    return match_deleted_user(context, user);
+    return std::optional<AccountMatch>{};
+}
+
+ScimResult<AccountMatch> match_linked_account(const ScimContext& context,
+                                              const std::string& account_id,
+                                              const UserTransition& user) {
+    TRY(User account, find_profile(context.database, account_id));
+    const Evidence evidence{
+        .provider_id = compare_known(user.before.text("externalId"), user.after.text("externalId")),
+        .name = compare_known(name_of(user.before), name_of(user.after)),
+        .same_record = true};
+    // A PATCH request for a successor without a number leaves the predecessor's in place.
+    const std::string& number = user.after.text("employeeNumber");
+    const bool may_be_stale = user.is_patch && number == user.before.text("employeeNumber") &&
+                              evidence.provider_id == Comparison::different;
+    return judge(context, std::move(account), may_be_stale ? "" : number, evidence);
 }
 
 ScimResult<User> create_account(const ScimContext& context, const Resource& user) {
@@ -196,10 +239,7 @@ ScimResult<User> create_account(const ScimContext& context, const Resource& user
                                  : one_line(user.text("userName"), payments::USER_NAME_BYTES_MAX),
         .email = email,
         .email_verified = true};
-    // A predecessor who never logged in still has this identity.
-    TRY_VOID(
-        context.database.run("UPDATE people SET subject = id WHERE issuer = $1 AND subject = $2",
-                             {profile.issuer, profile.subject}));
+    TRY_VOID(payments::release_imported_identity(context.database, profile.subject));
     TRY(const auto key, payments::create_account_key(context.database, context.signer, profile));
     TRY(User account, payments::insert_user(context.database, profile, key));
     return account;
@@ -209,15 +249,25 @@ ScimResult<void> copy_attributes(const ScimContext& context, const std::string& 
                                  const UserTransition& user) {
     TRY(const User before, find_profile(context.database, account_id));
     User after = before;
-    // An unchanged name is not copied, because a login may have supplied a better one.
-    if (std::string name = name_of(user.after); !name.empty() && name != name_of(user.before)) {
+    // An unchanged name does not replace one that an import has supplied since.
+    if (std::string name = name_of(user.after);
+        !name.empty() && (name != name_of(user.before) || !before.named_by_hr)) {
+        if (!before.named_by_hr && before.name != name && !before.name.contains('@')) {
+            after.login_name = before.name;
+        }
         after.name = std::move(name);
+        after.named_by_hr = true;
+    }
+    if (const std::string& number = user.after.text("employeeNumber"); !number.empty()) {
+        TRY_VOID(context.database.run("UPDATE people SET employee_number = $2 WHERE id = $1",
+                                      {before.id, number}));
     }
     const std::string& department = user.after.text("department");
     if (!department.empty() || !user.before.text("department").empty()) {
         after.department = one_line(department, payments::DEPARTMENT_BYTES_MAX);
     }
-    if (after.name != before.name || after.department != before.department) {
+    if (after.name != before.name || after.named_by_hr != before.named_by_hr ||
+        after.department != before.department) {
         TRY_VOID(payments::save_user_details(context.database, before, after));
         if (!user.before.values.empty()) {
             TRY_VOID(payments::record_audit_event(

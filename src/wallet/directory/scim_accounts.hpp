@@ -3,6 +3,7 @@
 #pragma once
 
 #include <wallet/directory/scim_store.hpp>
+#include <wallet/payments/account_match.hpp>
 
 namespace otento::directory {
 
@@ -10,10 +11,19 @@ namespace otento::directory {
 /// or the userName. Returns an empty string if none of them is an address.
 [[nodiscard]] std::string address_of(const Resource& user);
 
-/// Returns the account that belongs to the person whom a new SCIM user describes, if there is one.
-/// The account may be disabled, or may already have a SCIM user.
-[[nodiscard]] ScimResult<std::optional<payments::User>> match_account(const ScimContext& context,
-                                                                      const Resource& user);
+/// An account, and whether it belongs to the person whom a SCIM user describes.
+struct AccountMatch {
+    payments::User account{};
+    payments::Match match = payments::Match::other_person;
+    /// True if SCIM has deactivated the account's owner, who has not logged in since.
+    bool owner_left = false;
+    /// True if the employee number shows that a new user at the provider is the account's owner.
+    bool is_proven = false;
+};
+/// Returns the account that belongs or may belong to the person whom a new SCIM user describes, if
+/// there is one. The account may be disabled, or may already have a SCIM user.
+[[nodiscard]] ScimResult<std::optional<AccountMatch>> match_account(const ScimContext& context,
+                                                                    const Resource& user);
 /// Creates an account that the first login with the user's address claims.
 [[nodiscard]] ScimResult<payments::User> create_account(const ScimContext& context,
                                                         const Resource& user);
@@ -21,8 +31,13 @@ namespace otento::directory {
 struct UserTransition {
     const Resource& before;  ///< Has no values for a new SCIM user.
     const Resource& after;
+    bool is_patch = false;  ///< True if the request may have left out the unchanged attributes.
 };
-/// Copies a changed name, department, language and address to an account.
+/// Checks whether a changed SCIM user still describes the owner of its account.
+[[nodiscard]] ScimResult<AccountMatch> match_linked_account(const ScimContext& context,
+                                                            const std::string& account_id,
+                                                            const UserTransition& user);
+/// Copies a changed name, number, department, language and address to an account.
 [[nodiscard]] ScimResult<void> copy_attributes(const ScimContext& context,
                                                const std::string& account_id,
                                                const UserTransition& user);

@@ -9,8 +9,9 @@ namespace otento::directory {
 namespace {
 
 constexpr std::string_view INSERT_SCIM_GROUP = R"(
-    INSERT INTO scim_groups(id, name_key, external_id, document, created_ms, modified_ms)
-    VALUES ($1, $2, $3, $4, $5, $5))";
+    INSERT INTO scim_groups(id, name_key, external_id, document, created_ms, modified_ms,
+                            first_name_key)
+    VALUES ($1, $2, $3, $4, $5, $5, $2))";
 
 constexpr std::string_view INSERT_MEMBER = R"(
     INSERT INTO scim_members(group_id, member)
@@ -115,12 +116,14 @@ ScimResult<void> change_members(const ScimContext& context, const Resource& grou
     TRY_VOID(write_members(context, INSERT_MEMBER, id, change.added));
     TRY_VOID(write_members(context, "DELETE FROM scim_members WHERE group_id = $1 AND member = $2",
                            id, change.removed));
-    const payments::Role role = role_of_group(context, group);
+    TRY(const payments::Role role, role_of_group(context, id));
     // Promotions come first, so that a successor can replace the last administrator.
     if (role != earlier_role) {
         TRY(const auto all, member_ids(context, id));
         TRY_VOID(apply_group_roles(context, all));
-    } else if (role != payments::Role::user) {
+    } else if (role != payments::Role::user &&
+               (may_give_roles(context) || change.removed.empty())) {
+        // A promotion that the token may not make must not hold up the removals.
         TRY_VOID(apply_group_roles(context, change.added));
     }
     if (earlier_role != payments::Role::user) {
@@ -151,8 +154,9 @@ ScimResult<std::string> create_scim_group(const ScimContext& context, Resource g
 ScimResult<void> replace_scim_group(const ScimContext& context, const Resource& before,
                                     Resource after) {
     MemberChange change = take_members(after);
+    TRY(const payments::Role earlier, role_of_group(context, before.text("id")));
     TRY_VOID(update_resource(context, after));
-    return change_members(context, after, std::move(change), role_of_group(context, before));
+    return change_members(context, after, std::move(change), earlier);
 }
 
 ScimResult<void> patch_scim_group(const ScimContext& context, const Resource& group,
@@ -167,13 +171,14 @@ ScimResult<void> patch_scim_group(const ScimContext& context, const Resource& gr
         }
     }
     TRY(const Resource after, apply_patch(group, others));
+    TRY(const payments::Role earlier, role_of_group(context, group.text("id")));
     TRY_VOID(update_resource(context, after));
-    return change_members(context, after, std::move(change), role_of_group(context, group));
+    return change_members(context, after, std::move(change), earlier);
 }
 
 ScimResult<void> delete_scim_group(const ScimContext& context, const Resource& group) {
-    TRY_VOID(
-        change_members(context, group, {.removes_others = true}, role_of_group(context, group)));
+    TRY(const payments::Role role, role_of_group(context, group.text("id")));
+    TRY_VOID(change_members(context, group, {.removes_others = true}, role));
     TRY_VOID(context.database.run("DELETE FROM scim_groups WHERE id = $1", {group.text("id")}));
     return {};
 }

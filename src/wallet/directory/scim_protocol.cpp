@@ -212,7 +212,7 @@ ScimResponse put_resource(const ResourceRequest& request) {
     after.set("id", request.id);
     TRY_VOID(change_resource(request, [&](const Resource& before) {
         return &request.type == &USER_TYPE
-                   ? update_scim_user(request.context, before, after)
+                   ? update_scim_user(request.context, before, after, false)
                    : replace_scim_group(request.context, before, std::move(after));
     }));
     return get_resource(request);
@@ -227,7 +227,7 @@ ScimResponse patch_resource(const ResourceRequest& request) {
             return patch_scim_group(request.context, before, operations);
         }
         TRY(const Resource after, apply_patch(before, operations));
-        return update_scim_user(request.context, before, after);
+        return update_scim_user(request.context, before, after, true);
     };
     TRY_VOID(change_resource(request, patch));
     // Returning a group would mean sending all its members after each added one.

@@ -3,11 +3,17 @@
 #include <wallet/directory/scim_access.hpp>
 #include <wallet/directory/scim_accounts.hpp>
 #include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/user_changes.hpp>
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
+
 namespace otento::directory {
 namespace {
+
+using payments::Match;
 
 constexpr std::string_view INSERT_SCIM_USER = R"(
     INSERT INTO scim_users(id, name_key, external_id, document, created_ms, modified_ms, person,
@@ -16,7 +22,7 @@ constexpr std::string_view INSERT_SCIM_USER = R"(
 
 constexpr std::string_view REMEMBER_DELETED_USER = R"(
     INSERT INTO scim_deleted_users(id, name_key, external_id, employee_number, person, deleted_ms)
-    SELECT id, name_key, external_id, CAST($2 AS TEXT), person, CAST($3 AS BIGINT)
+    SELECT CAST($4 AS TEXT), name_key, external_id, CAST($2 AS TEXT), person, CAST($3 AS BIGINT)
     FROM scim_users WHERE id = $1 RETURNING person)";
 
 constexpr std::string_view DELETE_SCIM_USER[] = {
@@ -58,6 +64,69 @@ ScimResult<void> delete_inactive_users(const ScimContext& context, const payment
     return {};
 }
 
+/// Records that an account had this SCIM user, under the ID `record_id`. Returns the account's ID.
+ScimResult<std::string> remember_user(const ScimContext& context, const Resource& user,
+                                      const std::string& record_id) {
+    TRY(const auto rows,
+        context.database.run(REMEMBER_DELETED_USER,
+                             {user.text("id"), user.text("employeeNumber"),
+                              static_cast<int64_t>(payments::now_ms()), record_id}));
+    return rows[0].text(0);
+}
+
+/// Returns the account for a new person: the matching one, or else a new one. It reports a
+/// conflict to the administrators.
+ScimResult<payments::User> choose_account(const ScimContext& context, const Resource& user,
+                                          const std::optional<AccountMatch>& found) {
+    if (found && found->match == Match::same_person) {
+        TRY_VOID(delete_inactive_users(context, found->account, user.text("active") != "false"));
+        return found->account;
+    }
+    TRY(payments::User account, create_account(context, user));
+    if (found && found->match == Match::conflict) {
+        TRY_VOID(payments::report_conflict(context.database, found->account, account));
+    }
+    return account;
+}
+
+/// Gives a newly linked account the state and the attributes of its SCIM user.
+ScimResult<void> start_provisioning(const ScimContext& context, const payments::User& account,
+                                    const Resource& user, const std::optional<AccountMatch>& found,
+                                    bool is_active) {
+    TRY_VOID(
+        payments::record_audit_event(context.database, context.admin,
+                                     fmt::format("SCIM provisioned {}", account_label(account))));
+    // An account that an administrator has disabled stays disabled.
+    if (!is_active) {
+        TRY_VOID(disable_account(context, account.id));
+    } else if (found && found->match == Match::same_person && found->owner_left) {
+        TRY_VOID(enable_account(context, account.id, found->is_proven));
+    }
+    const Resource nothing{.type = &USER_TYPE};
+    return copy_attributes(context, account.id, {.before = nothing, .after = user});
+}
+
+/// Moves a SCIM user from its account to another, because it now describes another person or may do
+/// so. Okta reuses a leaver's SCIM user for a successor with the same userName.
+ScimResult<void> detach_account(const ScimContext& context, const UserTransition& user,
+                                const AccountMatch& linked, bool is_active) {
+    const std::string& id = user.after.text("id");
+    TRY_VOID(remember_user(context, user.before, payments::new_id()));
+    TRY_VOID(context.database.run("DELETE FROM scim_members WHERE member = $1", {id}));
+    TRY_VOID(context.database.run(
+        "UPDATE scim_users SET person = '', active = 1, group_role = 'user' WHERE id = $1", {id}));
+    TRY_VOID(disable_account(context, linked.account.id));
+    TRY(auto found, match_account(context, user.after));
+    if (linked.match == Match::conflict && (!found || found->account.id == linked.account.id)) {
+        found = linked;
+    }
+    TRY(const payments::User account, choose_account(context, user.after, found));
+    TRY_VOID(update_resource(context, user.after));
+    TRY_VOID(context.database.run("UPDATE scim_users SET person = $2, active = $3 WHERE id = $1",
+                                  {id, account.id, int64_t{is_active}}));
+    return start_provisioning(context, account, user.after, found, is_active);
+}
+
 }  // namespace
 
 ScimResult<std::string> create_scim_user(const ScimContext& context, Resource user) {
@@ -65,59 +134,58 @@ ScimResult<std::string> create_scim_user(const ScimContext& context, Resource us
     user.set("active", is_active ? "true" : "false");
     // A duplicate name is rejected before an inactive user with that name could be deleted.
     TRY_VOID(row_values(context, user));
-    TRY(auto account, match_account(context, user));
-    if (account) {
-        TRY_VOID(delete_inactive_users(context, *account, is_active));
-    } else {
-        TRY(account, create_account(context, user));
-    }
-    TRY(const auto used, context.database.run(SELECT_USED_ID, {account->id}));
-    user.set("id", used.empty() ? account->id : payments::new_id());
+    TRY(const auto found, match_account(context, user));
+    TRY(const payments::User account, choose_account(context, user, found));
+    TRY(const auto used, context.database.run(SELECT_USED_ID, {account.id}));
+    user.set("id", used.empty() ? account.id : payments::new_id());
     TRY(auto values, row_values(context, user));
-    values.insert(values.end(), {account->id, int64_t{is_active}});
+    values.insert(values.end(), {account.id, int64_t{is_active}});
     TRY_VOID(context.database.run(INSERT_SCIM_USER, std::move(values)));
     TRY_VOID(index_emails(context, user));
-    TRY_VOID(
-        payments::record_audit_event(context.database, context.admin,
-                                     fmt::format("SCIM provisioned {}", account_label(*account))));
-    TRY_VOID(is_active ? enable_account(context, account->id)
-                       : disable_account(context, account->id, false));
-    const Resource nothing{.type = &USER_TYPE};
-    TRY_VOID(copy_attributes(context, account->id, {.before = nothing, .after = user}));
+    TRY_VOID(start_provisioning(context, account, user, found, is_active));
     return user.text("id");
 }
 
 ScimResult<void> update_scim_user(const ScimContext& context, const Resource& before,
-                                  const Resource& after) {
+                                  const Resource& after, bool is_patch) {
     const std::string& id = after.text("id");
+    const UserTransition user{.before = before, .after = after, .is_patch = is_patch};
     TRY(const auto rows,
         context.database.run("SELECT person, active FROM scim_users WHERE id = $1", {id}));
     const std::string account_id = rows[0].text(0);
     const bool was_active = rows[0].number(1) != 0;
     const bool is_active =
         after.text("active").empty() ? was_active : after.text("active") == "true";
-    TRY_VOID(update_resource(context, after));
     TRY_VOID(index_emails(context, after));
+    TRY(const AccountMatch linked, match_linked_account(context, account_id, user));
+    // While a user stays inactive, only another number or ID shows that it describes a successor.
+    const bool has_other_key = std::ranges::any_of(
+        std::array{"employeeNumber", "externalId"},
+        [&](std::string_view name) { return before.text(name) != after.text(name); });
+    if (linked.match != Match::same_person && (is_active || has_other_key)) {
+        return detach_account(context, user, linked, is_active);
+    }
+    TRY_VOID(update_resource(context, after));
     TRY_VOID(context.database.run("UPDATE scim_users SET active = $2 WHERE id = $1",
                                   {id, int64_t{is_active}}));
     // Only a change enables the account, so an update does not undo an administrator's decision.
     if (!is_active) {
-        TRY_VOID(disable_account(context, account_id, false));
+        TRY_VOID(disable_account(context, account_id));
     } else if (!was_active) {
-        TRY_VOID(enable_account(context, account_id));
+        TRY_VOID(enable_account(context, account_id, linked.is_proven));
+    } else if (linked.owner_left && linked.is_proven) {
+        TRY_VOID(payments::mark_as_rehired(context.database, context.admin, linked.account, true));
     }
-    return copy_attributes(context, account_id, {.before = before, .after = after});
+    return copy_attributes(context, account_id, user);
 }
 
 ScimResult<void> delete_scim_user(const ScimContext& context, const Resource& user) {
     const std::string& id = user.text("id");
-    TRY(const auto rows,
-        context.database.run(REMEMBER_DELETED_USER, {id, user.text("employeeNumber"),
-                                                     static_cast<int64_t>(payments::now_ms())}));
+    TRY(const std::string account_id, remember_user(context, user, id));
     for (const std::string_view statement : DELETE_SCIM_USER) {
         TRY_VOID(context.database.run(statement, {id}));
     }
-    return disable_account(context, rows[0].text(0), true);
+    return disable_account(context, account_id);
 }
 
 }  // namespace otento::directory

@@ -11,7 +11,7 @@ namespace otento::directory {
 [[nodiscard]] ScimResult<std::string> create_scim_user(const ScimContext& context, Resource user);
 /// Replaces the attributes of the stored user `before` with those of `after`, which has its ID.
 [[nodiscard]] ScimResult<void> update_scim_user(const ScimContext& context, const Resource& before,
-                                                const Resource& after);
+                                                const Resource& after, bool is_patch);
 /// Deletes a stored user and disables the account, which keeps its coins and its history.
 [[nodiscard]] ScimResult<void> delete_scim_user(const ScimContext& context, const Resource& user);
 

@@ -83,6 +83,29 @@ std::optional<std::vector<std::string>> read_groups(Value claims, std::string_vi
     return out;
 }
 
+/// Returns true if a token without the groups claim says that the user is in no group.
+bool means_no_groups(Value claims, const ProviderOptions& options, bool is_login) {
+    // Entra ID sends one of these claims in place of too many groups.
+    const bool has_too_many = claims.find("_claim_names") || claims.find("hasgroups");
+    return options.groups_claim == "cognito:groups" ||
+           (options.omits_empty_groups && is_login && !has_too_many);
+}
+
+/// Fails if a token names another application as the one that requested it.
+Result<void, std::string> check_client(Value claims, const ProviderOptions& options) {
+    // These are the claims of OpenID Connect, of RFC 9068, of Okta and of Entra ID's version 1.
+    for (const std::string_view name : {"azp", "client_id", "cid", "appid"}) {
+        const std::string client = string_claim(claims, name);
+        if (!client.empty() && client != options.client &&
+            std::ranges::count(options.other_clients, client) == 0) {
+            return Err(fmt::format(
+                "the token was issued to the application '{}', which --other-clients does not list",
+                client));
+        }
+    }
+    return {};
+}
+
 Identity apply_email_trust(Identity user, const ProviderOptions& options) {
     if (options.trust_emails && !user.email_verified.has_value()) {
         user.email_verified = true;
@@ -113,19 +136,31 @@ std::string url_encode(std::string_view text) {
 }
 
 Result<Identity, std::string> read_identity_claims(const std::string& payload,
-                                                   const std::string& groups_claim) {
+                                                   const ProviderOptions& options, bool is_login) {
     const auto claims = jsonrpc::parse(payload);
     if (!claims || text_of(claims->root(), "sub").empty()) {
         return Err(std::string(
             "the identity provider's token does not identify a user: it has no 'sub' claim"));
     }
     const Value root = claims->root();
-    return Identity{.issuer = std::string(text_of(root, "iss")),
-                    .subject = std::string(text_of(root, "sub")),
-                    .name = string_claim(root, "name"),
-                    .email = string_claim(root, "email"),
-                    .email_verified = read_email_verified(root),
-                    .groups = read_groups(root, groups_claim)};
+    TRY_VOID(check_client(root, options));
+    Identity out{.issuer = std::string(text_of(root, "iss")),
+                 .subject = std::string(text_of(root, "sub")),
+                 .name = string_claim(root, "name"),
+                 .email = string_claim(root, "email"),
+                 .email_verified = read_email_verified(root),
+                 .groups = read_groups(root, options.groups_claim),
+                 .issued_s = jsonrpc::number_of<int64_t>(root, "iat"),
+                 .is_login = is_login};
+    if (out.email.empty() && !options.email_claim.empty()) {
+        // The operator vouches for this claim, and `email_verified` does not describe it.
+        out.email = string_claim(root, options.email_claim);
+        out.email_verified = out.email.empty() ? out.email_verified : true;
+    }
+    if (!out.groups && means_no_groups(root, options, is_login)) {
+        out.groups.emplace();
+    }
+    return out;
 }
 
 Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
@@ -151,6 +186,13 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
     out->authorization_endpoint = text_of(document->root(), "authorization_endpoint");
     out->token_endpoint = text_of(document->root(), "token_endpoint");
     out->userinfo_endpoint = text_of(document->root(), "userinfo_endpoint");
+    // Without this list, the standard is HTTP Basic, but some such providers read only the form.
+    for (const Value method :
+         jsonrpc::elements_of(document->root(), "token_endpoint_auth_methods_supported")) {
+        if (method.text() == "client_secret_post") {
+            out->prefers_basic = false;
+        }
+    }
     const std::string keys(text_of(document->root(), "jwks_uri"));
     out->authorizer = std::make_unique<jwt::Authorizer>(
         [keys]() -> Result<jwt::Keys, std::string> {
@@ -180,14 +222,11 @@ Result<std::string, std::string> Provider::login_url(const std::string& state,
 
 Result<Identity, std::string> Provider::redeem(const std::string& code, const std::string& secret) {
     TRY(const auto provider, metadata());
-    std::string form = fmt::format(
+    const std::string form = fmt::format(
         "grant_type=authorization_code&code={}&redirect_uri={}&client_id={}&code_verifier={}",
         url_encode(code), url_encode(options.public_url + "/callback"), url_encode(options.client),
         verifier_of(secret));
-    if (!options.secret.empty()) {
-        form += "&client_secret=" + url_encode(options.secret);
-    }
-    TRY(std::string response, net::fetch(provider->token_endpoint, {.form = std::move(form)}));
+    TRY(std::string response, request_token(*provider, form));
     const auto document = jsonrpc::parse(std::move(response));
     const std::string token =
         document ? std::string(text_of(document->root(), "id_token")) : std::string();
@@ -201,12 +240,36 @@ Result<Identity, std::string> Provider::redeem(const std::string& code, const st
         return Err(std::string(
             "the ID token belongs to a different login attempt (nonce mismatch); log in again"));
     }
-    TRY(Identity user, read_identity_claims(read.payload, options.groups_claim));
-    if (user.email.empty() && !provider->userinfo_endpoint.empty()) {
-        TRY_VOID(add_user_info(user, provider->userinfo_endpoint,
-                               std::string(text_of(document->root(), "access_token"))));
+    TRY(Identity user, read_identity_claims(read.payload, options, true));
+    const bool lacks_email = user.email.empty();
+    if (!provider->userinfo_endpoint.empty() &&
+        (lacks_email || (!user.email_verified && !options.trust_emails))) {
+        const auto added = add_user_info(user, provider->userinfo_endpoint,
+                                         std::string(text_of(document->root(), "access_token")));
+        if (!added && lacks_email) {
+            return Err(added.error());
+        }
     }
     return apply_email_trust(std::move(user), options);
+}
+
+Result<std::string, std::string> Provider::request_token(const Metadata& provider,
+                                                         const std::string& form) const {
+    if (options.secret.empty()) {
+        return net::fetch(provider.token_endpoint, {.form = form});
+    }
+    const std::string secret = url_encode(options.secret);
+    const auto send = [&](bool basic) {
+        return net::fetch(
+            provider.token_endpoint,
+            basic ? net::FetchOptions{.basic = url_encode(options.client) + ":" + secret,
+                                      .form = form}
+                  : net::FetchOptions{.form = form + "&client_secret=" + secret});
+    };
+    // A provider can list both methods and allow each client only one of them.
+    auto first = send(provider.prefers_basic);
+    auto second = first ? first : send(!provider.prefers_basic);
+    return second ? std::move(second) : std::move(first);
 }
 
 Result<Identity, std::string> Provider::identify(const std::string& token) {
@@ -215,23 +278,27 @@ Result<Identity, std::string> Provider::identify(const std::string& token) {
         return Err(std::move(error));
     }
     TRY(const jwt::Token read, jwt::read_token(token));
-    TRY(Identity user, read_identity_claims(read.payload, options.groups_claim));
+    TRY(Identity user, read_identity_claims(read.payload, options));
     return apply_email_trust(std::move(user), options);
 }
 
 Result<void, std::string> Provider::add_user_info(Identity& user, const std::string& url,
                                                   const std::string& access_token) const {
     TRY(const std::string response, net::fetch(url, {.bearer = access_token}));
-    TRY(Identity more, read_identity_claims(response, options.groups_claim));
+    TRY(Identity more, read_identity_claims(response, options));
     if (more.subject != user.subject) {
         return Err(
             std::string("the identity provider's UserInfo response describes a different user than "
                         "the ID token"));
     }
-    more.issuer = user.issuer;
-    more.name = more.name.empty() ? user.name : more.name;
-    more.groups = user.groups ? user.groups : more.groups;
-    user = std::move(more);
+    if (user.email.empty() || equal_ignoring_case(user.email, more.email)) {
+        user.email = std::move(more.email);
+        user.email_verified = more.email_verified;
+    }
+    user.name = more.name.empty() ? user.name : more.name;
+    user.groups = user.groups && !user.groups->empty() ? user.groups
+                  : more.groups                        ? more.groups
+                                                       : user.groups;
     return {};
 }
 

@@ -31,6 +31,12 @@ struct ProviderOptions {
     std::string discovery{};
     /// If true, an email address counts as verified unless the provider says that it is not.
     bool trust_emails = false;
+    /// The claim that holds the address if the claim `email` is missing. May be empty.
+    std::string email_claim{};
+    /// If true, a login without the groups claim is in no group. This always holds for Cognito.
+    bool omits_empty_groups = false;
+    /// The other applications whose tokens may open the wallet.
+    std::vector<std::string> other_clients{};
 };
 
 /// A user as the identity provider describes them.
@@ -45,12 +51,17 @@ struct Identity {
     /// the user is in no group.
     std::optional<std::vector<std::string>> groups{};
 
+    int64_t issued_s = 0;   ///< The time of issue in Unix seconds, or 0 if the token has none.
+    bool is_login = false;  ///< True if the user has just logged in at the provider.
+
     /// Returns true if the user is in this group. Keycloak's path "/staff" equals the name "staff".
     [[nodiscard]] bool is_in_group(std::string_view group) const;
 };
-/// Reads a user's identity from the JSON claims of a token.
+/// Reads a user's identity from the JSON claims of a token. Fails if the provider issued the token
+/// to an application that `options` does not list.
 [[nodiscard]] Result<Identity, std::string> read_identity_claims(const std::string& payload,
-                                                                 const std::string& groups_claim);
+                                                                 const ProviderOptions& options,
+                                                                 bool is_login = false);
 
 /// The client of one identity provider. Thread-safe. It fetches the discovery document on first
 /// use, so the provider may start after the wallet.
@@ -80,9 +91,13 @@ class Provider {
         std::string authorization_endpoint{};
         std::string token_endpoint{};
         std::string userinfo_endpoint{};
+        bool prefers_basic = true;  ///< Whether to send the client secret by HTTP Basic first.
         std::unique_ptr<jwt::Authorizer> authorizer{};
     };
     [[nodiscard]] Result<std::shared_ptr<Metadata>, std::string> metadata();
+    /// Sends a token request with the client's credentials, and returns the response.
+    [[nodiscard]] Result<std::string, std::string> request_token(const Metadata& provider,
+                                                                 const std::string& form) const;
     /// Completes `user` with claims from the UserInfo endpoint, because an ID token may omit them
     /// (OpenID Connect Core, 5.4).
     [[nodiscard]] Result<void, std::string> add_user_info(Identity& user, const std::string& url,

@@ -1,5 +1,6 @@
 #include <wallet/money/csv.hpp>
 
+#include <algorithm>
 #include <string_view>
 
 namespace otento::money {
@@ -20,12 +21,23 @@ std::string text_cell(std::string text) {
     return looks_numeric && !is_kept ? "'" + text : std::move(text);
 }
 
+namespace {
+
+/// Japanese spreadsheets also take the full-width signs as the start of a formula.
+bool starts_formula(std::string_view cell) {
+    constexpr std::string_view SIGNS[] = {"=", "+", "-", "@", "\t", "\r", "＝", "＋", "－", "＠"};
+    return std::ranges::any_of(SIGNS,
+                               [&](std::string_view sign) { return cell.starts_with(sign); });
+}
+
+}  // namespace
+
 std::string write_csv(const Table& table) {
     std::string out(UTF8_BOM);
     for (const auto& row : table) {
         for (size_t i = 0; i < row.size(); ++i) {
             std::string cell = row[i];
-            if (!cell.empty() && std::string_view("=+-@\t\r").find(cell[0]) != std::string::npos) {
+            if (starts_formula(cell)) {
                 cell.insert(0, "'");
             }
             if (cell.find_first_of(",;\t\"\r\n") != std::string::npos) {

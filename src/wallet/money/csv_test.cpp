@@ -8,6 +8,8 @@ namespace {
 TEST(CsvOut, escapes_formulas) {
     EXPECT_EQ(write_csv({{"=1+1", "@x", "-5", "a\"b", "x,y", "12.50"}}),
               "\xef\xbb\xbf'=1+1,'@x,'-5,\"a\"\"b\",\"x,y\",12.50\r\n");
+    EXPECT_EQ(write_csv({{"＝1", "＋1", "－1", "＠x", "あ"}}),
+              "\xef\xbb\xbf'＝1,'＋1,'－1,'＠x,あ\r\n");
 }
 
 TEST(CsvOut, keeps_user_text_that_a_spreadsheet_would_convert) {

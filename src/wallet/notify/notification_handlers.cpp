@@ -15,10 +15,10 @@ using api::Request;
 constexpr uint64_t NOTIFICATION_PAGE_DEFAULT = 20;
 constexpr uint64_t NOTIFICATION_PAGE_MAX = 100;
 
-payments::Outcome<void> write_notification(jsonrpc::Writer& out, sql::Database& database,
+payments::Outcome<void> write_notification(jsonrpc::Writer& out, const api::Request& request,
                                            const Notification& notification,
                                            const Audience& audience) {
-    TRY(const bool hidden, is_about_hidden_post(database, notification));
+    TRY(const bool hidden, is_about_hidden_post(request.database, notification));
     const Description text = describe(notification, audience);
     out.begin_object();
     out.key("id").string(std::to_string(notification.seq));
@@ -28,7 +28,7 @@ payments::Outcome<void> write_notification(jsonrpc::Writer& out, sql::Database& 
     out.key("link").string(hidden ? "#/history" : text.link);
     out.key("actor");
     if (notification.actor) {
-        api::write_colleague(out, *notification.actor);
+        api::write_colleague(out, request.context, *notification.actor);
     } else {
         out.null();
     }
@@ -50,7 +50,7 @@ HandlerResult get_notifications(Request& request) {
     jsonrpc::Writer out;
     out.begin_object().key("items").begin_array();
     for (size_t i = 0; i < std::min(size, items.size()); ++i) {
-        TRY_VOID(write_notification(out, request.database, items[i],
+        TRY_VOID(write_notification(out, request, items[i],
                                     {request.context.coin, company, request.language()}));
     }
     out.end_array();

@@ -32,6 +32,17 @@ Result<void, std::string> check_smtp_options(const SmtpOptions& smtp) {
             "an SMTP login needs both --smtp-user and a password, which comes from the file "
             "--smtp-password or from OTENTO_SMTP_PASSWORD"));
     }
+    if (smtp.token_url.empty() && smtp.client.empty()) {
+        return {};
+    }
+    const auto token_url = parse_url(smtp.token_url);
+    if (smtp.client.empty() || smtp.user.empty() || !token_url ||
+        (token_url->scheme != "https" &&
+         (token_url->scheme != "http" || !is_loopback(token_url->host)))) {
+        return Err(std::string(
+            "an SMTP login with OAuth needs --smtp-token-url with an HTTPS URL, --smtp-client, "
+            "--smtp-user, and the client secret in --smtp-password"));
+    }
     return {};
 }
 

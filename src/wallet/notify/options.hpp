@@ -14,6 +14,11 @@ struct SmtpOptions {
     std::string password{};
     std::string ca_file{};  ///< Empty uses the system's certificates.
     bool allow_plaintext = false;
+    /// The OAuth token endpoint. If it is set, `password` is the secret of the application
+    /// `client`.
+    std::string token_url{};
+    std::string client{};
+    std::string scope{};
 };
 
 struct SlackOptions {

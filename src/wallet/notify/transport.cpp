@@ -1,6 +1,10 @@
 #include <wallet/notify/transport.hpp>
 
+#include <common/jsonrpc/response.hpp>
+#include <common/net/fetch.hpp>
+#include <wallet/identity/provider.hpp>
 #include <wallet/notify/addresses.hpp>
+#include <wallet/payments/metadata.hpp>
 
 #include <curl/curl.h>
 #include <fmt/format.h>
@@ -8,6 +12,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 
 namespace otento::notify {
@@ -22,6 +27,8 @@ constexpr curl_off_t RETRY_AFTER_MAX_S = 86'400;
 constexpr long SMTP_LOGIN_REQUIRED = 530;
 constexpr long SMTP_CLOSING = 421;
 constexpr long HTTP_GONE = 410;
+/// The statuses with which a server rejects the content of one request.
+constexpr long HTTP_BAD_CONTENT[] = {400, 409, 413, 415, 422};
 
 using CurlList = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 
@@ -93,7 +100,7 @@ Attempt curl_not_initialized() {
     return {Attempt::Status::unavailable, "cannot initialize the library libcurl"};
 }
 
-/// @param concerns_message  True if the server replied to the sender, recipient or content.
+/// @param concerns_message  True if the server replied to the recipient or the content.
 Attempt smtp_failure(CURLcode code, long reply, bool concerns_message) {
     using enum Attempt::Status;
     if (code == CURLE_LOGIN_DENIED || reply == SMTP_LOGIN_REQUIRED) {
@@ -111,6 +118,10 @@ Attempt smtp_failure(CURLcode code, long reply, bool concerns_message) {
     }
     if (concerns_message && reply >= 400 && reply != SMTP_CLOSING) {
         return {deferred, fmt::format("the mail server deferred a message with code {}", reply)};
+    }
+    if (code == CURLE_SEND_ERROR && reply >= 400) {
+        return {unavailable,
+                fmt::format("the mail server accepts no message, with code {}", reply)};
     }
     return {unavailable,
             fmt::format("cannot send to the mail server: {}", curl_easy_strerror(code))};
@@ -154,8 +165,34 @@ void* Transport::prepare(const std::string& url, const char* protocols, long tim
     return curl;
 }
 
+Result<void, std::string> Transport::renew_mail_token(const SmtpOptions& smtp) {
+    if (smtp.token_url.empty() || payments::now_ms() < mail_token_expiry_ms_) {
+        return {};
+    }
+    using identity::url_encode;
+    TRY(std::string response,
+        net::fetch(
+            smtp.token_url,
+            {.form = fmt::format(
+                 "grant_type=client_credentials&client_id={}&client_secret={}&scope={}",
+                 url_encode(smtp.client), url_encode(smtp.password), url_encode(smtp.scope))}));
+    const auto document = jsonrpc::parse(std::move(response));
+    mail_token_ = document ? jsonrpc::text_of(document->root(), "access_token") : "";
+    if (mail_token_.empty()) {
+        return Err(std::string("the response has no access token"));
+    }
+    // Half of the lifetime leaves room for slow deliveries and for clocks that differ.
+    mail_token_expiry_ms_ =
+        payments::now_ms() + jsonrpc::number_of<uint64_t>(document->root(), "expires_in") * 500;
+    return {};
+}
+
 Attempt Transport::send_mail(const SmtpOptions& smtp, const std::string& to,
                              std::string_view message) {
+    if (const auto renewed = renew_mail_token(smtp); !renewed) {
+        return {Attempt::Status::unavailable,
+                "cannot get a token for the mail server: " + renewed.error()};
+    }
     CURL* const curl = prepare(smtp.url, "smtp,smtps", SMTP_TIMEOUT_MS);
     if (curl == nullptr) {
         return curl_not_initialized();
@@ -168,8 +205,15 @@ Attempt Transport::send_mail(const SmtpOptions& smtp, const std::string& to,
     }
     if (!smtp.user.empty()) {
         curl_easy_setopt(curl, CURLOPT_USERNAME, smtp.user.c_str());
+    }
+    if (!smtp.token_url.empty()) {
+        curl_easy_setopt(curl, CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2");
+        curl_easy_setopt(curl, CURLOPT_XOAUTH2_BEARER, mail_token_.c_str());
+    } else if (!smtp.user.empty()) {
         curl_easy_setopt(curl, CURLOPT_PASSWORD, smtp.password.c_str());
     }
+    std::array<char, CURL_ERROR_SIZE> detail{};
+    curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, detail.data());
     curl_easy_setopt(curl, CURLOPT_MAIL_FROM, ("<" + smtp.from + ">").c_str());
     curl_easy_setopt(curl, CURLOPT_MAIL_RCPT, recipients.get());
     curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
@@ -182,10 +226,16 @@ Attempt Transport::send_mail(const SmtpOptions& smtp, const std::string& to,
     if (code != CURLE_OK) {
         handle_.reset();  // The next message must not take a late reply for its own.
     }
-    // libcurl reports a rejected MAIL, RCPT or DATA command as CURLE_SEND_ERROR.
+    if (code == CURLE_LOGIN_DENIED) {
+        mail_token_expiry_ms_ = 0;
+    }
+    // libcurl reports a rejected MAIL, RCPT or DATA command as CURLE_SEND_ERROR, and tells them
+    // apart only in its text. A rejected sender, as with a sending quota, concerns every message.
+    const bool concerns_sender = std::string_view(detail.data()).starts_with("MAIL failed");
     return code == CURLE_OK
                ? Attempt{}
-               : smtp_failure(code, reply, code == CURLE_SEND_ERROR || message.empty());
+               : smtp_failure(code, reply,
+                              (code == CURLE_SEND_ERROR && !concerns_sender) || message.empty());
 }
 
 Attempt Transport::post(const WebhookRequest& request) {
@@ -223,7 +273,9 @@ Attempt Transport::post(const WebhookRequest& request) {
         return {unavailable, fmt::format("cannot reach the webhook: {}", curl_easy_strerror(code))};
     }
     return {
-        status == HTTP_GONE ? failed : unavailable,
+        status == HTTP_GONE                                 ? failed
+        : std::ranges::count(HTTP_BAD_CONTENT, status) != 0 ? deferred
+                                                            : unavailable,
         fmt::format("the webhook responded with status {}", status),
         static_cast<uint64_t>(std::clamp<curl_off_t>(retry_after_s, 0, RETRY_AFTER_MAX_S)) * 1'000};
 }

@@ -44,6 +44,11 @@ class Transport {
     /// Returns the libcurl handle with only the settings that all requests share, or null.
     [[nodiscard]] void* prepare(const std::string& url, const char* protocols, long timeout_ms);
 
+    /// Gets an OAuth access token for the mail server if it needs one and the last is too old.
+    [[nodiscard]] Result<void, std::string> renew_mail_token(const SmtpOptions& smtp);
+
+    std::string mail_token_;
+    uint64_t mail_token_expiry_ms_ = 0;
     std::function<bool()> interrupted_;
     std::unique_ptr<void, void (*)(void*)> handle_{nullptr, nullptr};
 };

@@ -32,7 +32,7 @@ otento_module(payments
     contract_calls.cpp index_store.cpp indexer.cpp payment_creation.cpp repair.cpp sender.cpp
     chat_replies.cpp employees.cpp logins.cpp merged_history.cpp merges.cpp
     user_changes.cpp user_emails.cpp user_search.cpp user_text.cpp user_text_cache.cpp
-    company.cpp events.cpp images.cpp
+    account_match.cpp role_rules.cpp company.cpp events.cpp images.cpp
     admin_operations.cpp approval_limit.cpp payroll.cpp payroll_batch.cpp payroll_file.cpp payroll_queue.cpp
     payroll_key.cpp payroll_recovery.cpp proofs.cpp proposals.cpp
-  TESTS approvals_test.cpp engine_test.cpp payments_test.cpp payroll_key_test.cpp payroll_test.cpp users_test.cpp)
+  TESTS access_rules_test.cpp approvals_test.cpp engine_test.cpp payments_test.cpp payroll_key_test.cpp payroll_test.cpp users_test.cpp)

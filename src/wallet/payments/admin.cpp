@@ -1,6 +1,7 @@
 #include <wallet/payments/admin.hpp>
 
 #include <wallet/payments/approvals.hpp>
+#include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
@@ -60,6 +61,7 @@ Outcome<Submission> grant_allowances(const AdminContext& context,
         return Err(
             Error(IDEMPOTENCY_KEY_REQUIRED, "granting allowances needs an Idempotency-Key header"));
     }
+    TRY_VOID(check_idempotency_key_size(context.idempotency_key));
     std::vector<std::string> users;
     if (user_ids) {
         std::set<std::string_view> seen;

@@ -50,6 +50,26 @@ Outcome<LimitUsage> read_limit_usage(sql::Database& database, const std::string&
     return out;
 }
 
+Clearance clear_supply_change(const LimitUsage& usage, const uint256& total) noexcept {
+    return !usage.limit                 ? Clearance::free
+           : total <= usage.remaining() ? Clearance::counted
+                                        : Clearance::proposal;
+}
+
+Outcome<Clearance> clear_supply_change(const AdminContext& context, const uint256& total) {
+    TRY(const LimitUsage usage, read_limit_usage(context.database, context.admin.id, now_ms()));
+    return clear_supply_change(usage, total);
+}
+
+Outcome<void> check_covered(const uint256& proposed, const uint256& actual) {
+    if (actual > proposed) {
+        return Err(Error(PROPOSAL_GROWN,
+                         "the total has grown since the proposal was made; withdraw the proposal "
+                         "and make it again"));
+    }
+    return {};
+}
+
 Outcome<bool> is_within_approval_limit(sql::Database& database, const uint256& amount) {
     TRY(const auto limit, read_approval_limit(database));
     return !limit || amount <= *limit;

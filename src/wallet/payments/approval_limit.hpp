@@ -33,13 +33,24 @@ struct LimitUsage {
 
     /// Returns how much the administrator may still create or remove alone. A limit must be set.
     [[nodiscard]] uint256 remaining() const { return used < *limit ? *limit - used : uint256{}; }
-    [[nodiscard]] bool allows(const uint256& amount) const {
-        return !limit || amount <= remaining();
-    }
 };
 /// Returns the limit and how much of it an administrator has used in the 24 hours before `at_ms`.
 [[nodiscard]] Outcome<LimitUsage> read_limit_usage(sql::Database& database,
                                                    const std::string& admin_id, uint64_t at_ms);
+
+/// How a change of the coin's supply may proceed.
+enum class Clearance {
+    free,      ///< No limit is set.
+    counted,   ///< One administrator may make it, and it uses their limit.
+    proposal,  ///< It needs a second administrator.
+};
+/// The gate for everything that creates, removes or takes coins on an administrator's authority.
+[[nodiscard]] Clearance clear_supply_change(const LimitUsage& usage, const uint256& total) noexcept;
+/// Applies that gate to the context's administrator now.
+[[nodiscard]] Outcome<Clearance> clear_supply_change(const AdminContext& context,
+                                                     const uint256& total);
+/// Fails if an approval would do more than its proposal showed.
+[[nodiscard]] Outcome<void> check_covered(const uint256& proposed, const uint256& actual);
 
 /// Returns true if no approval limit is set or `amount` does not exceed it.
 [[nodiscard]] Outcome<bool> is_within_approval_limit(sql::Database& database,

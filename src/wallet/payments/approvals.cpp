@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
+#include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payroll.hpp>
 
 #include <fmt/format.h>
@@ -11,6 +12,24 @@
 namespace otento::payments {
 namespace {
 
+/// Returns the idempotency key of the allowances that start with this user.
+std::string key_of_part(const std::string& key, const std::string& first_user_id) {
+    const std::string out = key + " " + first_user_id;
+    return out.size() <= IDEMPOTENCY_KEY_BYTES_MAX ? out : to_hex(crypto::keccak256(bytes_of(out)));
+}
+
+/// Sets the number of an allowance's recipients, and a description that names them.
+Outcome<void> set_recipients(const AdminContext& context, Action& action,
+                             std::span<const std::string> user_ids) {
+    action.recipients = user_ids.size();
+    if (action.kind == to_string(Kind::grant)) {
+        action.description.clear();
+        TRY(const std::string summary, describe_action(context, action));
+        TRY(action.description, with_user_labels(context.database, summary, user_ids));
+    }
+    return {};
+}
+
 /// Returns the payment requests for an action: one, or one for every RECIPIENTS_MAX allowances.
 std::vector<PaymentRequest> requests_for(Kind kind, const Action& action,
                                          std::span<const std::string> user_ids,
@@ -19,12 +38,13 @@ std::vector<PaymentRequest> requests_for(Kind kind, const Action& action,
     do {
         const auto part = user_ids.first(std::min<size_t>(user_ids.size(), RECIPIENTS_MAX));
         user_ids = user_ids.subspan(part.size());
-        out.push_back({.kind = kind,
-                       .users = {part.begin(), part.end()},
-                       .amount = action.amount,
-                       .note = action.note,
-                       .idempotency_key = kind == Kind::grant ? key + " " + part.front() : key,
-                       .shared_by_admins = shared_by_admins});
+        out.push_back(
+            {.kind = kind,
+             .users = {part.begin(), part.end()},
+             .amount = action.amount,
+             .note = action.note,
+             .idempotency_key = kind == Kind::grant ? key_of_part(key, part.front()) : key,
+             .shared_by_admins = shared_by_admins});
     } while (!user_ids.empty());
     return out;
 }
@@ -116,7 +136,7 @@ Outcome<Submission> approve_allowances(const AdminContext& context, AuditRecord 
     if (active.empty()) {
         return Err(Error(USER_NOT_FOUND, "all recipients are disabled; withdraw the proposal"));
     }
-    record.action.recipients = active.size();
+    TRY_VOID(set_recipients(context, record.action, active));
     return carry_out(context,
                      requests_for_proposal(Kind::grant, record.action, active, record.request_id),
                      record);
@@ -199,15 +219,16 @@ Outcome<Submission> submit_or_propose(const AdminContext& context, Kind kind, Ac
         for (const PaymentRequest& request : requests) {
             recipients.insert(recipients.end(), request.users.begin(), request.users.end());
         }
-        action.recipients = recipients.size();
-        TRY(const LimitUsage usage, read_limit_usage(context.database, context.admin.id, now_ms()));
-        if (!usage.allows(action.total())) {
+        TRY_VOID(set_recipients(context, action, recipients));
+        TRY(const Clearance clearance, clear_supply_change(context, action.total()));
+        if (clearance == Clearance::proposal) {
             TRY_VOID(validate_proposal(context.database, kind, action, recipients));
             return store_proposal(context, id, action, recipients);
         }
-        return carry_out(
-            context, requests,
-            {.action = action, .request_id = id, .counts_against_limit = usage.limit.has_value()});
+        return carry_out(context, requests,
+                         {.action = action,
+                          .request_id = id,
+                          .counts_against_limit = clearance == Clearance::counted});
     });
 }
 
@@ -247,12 +268,7 @@ Outcome<Submission> approve_proposal(const AdminContext& context, const std::str
             return Err(Error(PROPOSAL_NOT_FOUND,
                              "proposal not found; it may have been approved or withdrawn"));
         }
-        TRY(const auto proposer, find_user(context.database, proposal->proposer_id));
-        if (proposal->proposer_id == context.admin.id ||
-            (proposer && proposer->merged_into == context.admin.id)) {
-            return Err(Error(SELF_APPROVAL,
-                             "you cannot approve your own proposal; ask another administrator"));
-        }
+        TRY_VOID(check_approver(context.database, proposal->proposer_id, context.admin));
         TRY(Submission out, carry_out_proposal(context, *proposal, other_kinds));
         if (out.proposal_id.empty()) {
             TRY_VOID(delete_proposal(context.database, id));

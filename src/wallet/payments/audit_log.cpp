@@ -9,6 +9,7 @@
 #include <array>
 #include <charconv>
 #include <limits>
+#include <set>
 
 namespace otento::payments {
 namespace {
@@ -123,6 +124,20 @@ Outcome<std::string> user_label(sql::Database& database, const std::string& id) 
         return id;
     }
     return user->email.empty() ? user->name : fmt::format("{} ({})", user->name, user->email);
+}
+
+Outcome<std::string> with_user_labels(sql::Database& database, const std::string& text,
+                                      std::span<const std::string> user_ids) {
+    constexpr size_t LABELS_MAX = 50;
+    std::vector<std::string> labels;
+    std::set<std::string_view> seen;
+    for (const std::string& id : user_ids) {
+        if (seen.insert(id).second && labels.size() < LABELS_MAX) {
+            TRY(labels.emplace_back(), user_label(database, id));
+        }
+    }
+    return fmt::format("{} [users: {}{}]", text, fmt::join(labels, ", "),
+                       seen.size() > labels.size() ? ", …" : "");
 }
 
 Outcome<std::string> describe_action(const AdminContext& context, const Action& action) {

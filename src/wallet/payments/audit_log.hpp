@@ -48,6 +48,11 @@ struct AuditRecord {
 /// Returns "Name (address)", which tells namesakes apart, or the ID if no user has it.
 [[nodiscard]] Outcome<std::string> user_label(sql::Database& database, const std::string& id);
 
+/// Returns `text`, followed by the labels of the first 50 distinct users in square brackets.
+[[nodiscard]] Outcome<std::string> with_user_labels(sql::Database& database,
+                                                    const std::string& text,
+                                                    std::span<const std::string> user_ids);
+
 /// Appends an action of the context's administrator to the audit log, and returns the event's ID.
 [[nodiscard]] Outcome<std::string> record_action(const AdminContext& context,
                                                  const AuditRecord& record);

@@ -86,7 +86,7 @@ std::string Company::value_name(std::string_view category, Language in) const {
 Outcome<Company> read_company(sql::Database& database, const Coin& coin) {
     constexpr std::string_view SELECT = R"(
         SELECT c.coin_name, c.logo, c.color, c.time_zone, c.language, c.leaver_balance,
-               v.id, v.name, v.name_ja
+               v.id, v.name, v.name_ja, c.leaver_grace_days
         FROM company c LEFT JOIN company_values v ON TRUE ORDER BY v.position)";
     TRY(const auto rows, database.run(SELECT));
     if (rows.empty()) {
@@ -99,7 +99,8 @@ Outcome<Company> read_company(sql::Database& database, const Coin& coin) {
         .color = first.text(2),
         .time_zone = first.text(3),
         .language = language_from(first.text(4)).value_or(Language::en),
-        .leaver_balance = first.text(5) == "burn" ? LeaverBalance::burn : LeaverBalance::keep};
+        .leaver_balance = first.text(5) == "burn" ? LeaverBalance::burn : LeaverBalance::keep,
+        .leaver_grace_days = static_cast<uint64_t>(first.number(9))};
     for (const sql::Row& row : rows) {
         if (!row.text(6).empty()) {
             out.values.push_back({.id = row.text(6), .name = row.text(7), .name_ja = row.text(8)});
@@ -111,14 +112,15 @@ Outcome<Company> read_company(sql::Database& database, const Coin& coin) {
 Outcome<void> write_company(sql::Database& database, const Company& company) {
     constexpr std::string_view UPDATE = R"(
         UPDATE company SET coin_name = $1, logo = $2, color = $3, time_zone = $4, language = $5,
-                           leaver_balance = $6)";
+                           leaver_balance = $6, leaver_grace_days = $7)";
     TRY_VOID(validate_company(company));
     return sql::transact(database, [&]() -> Outcome<void> {
         TRY_VOID(database.run(
-            UPDATE,
-            {company.coin_name, company.logo, company.color, company.time_zone,
-             std::string(to_string(company.language)),
-             std::string(company.leaver_balance == LeaverBalance::burn ? "burn" : "keep")}));
+            UPDATE, {company.coin_name, company.logo, company.color, company.time_zone,
+                     std::string(to_string(company.language)),
+                     std::string(company.leaver_balance == LeaverBalance::burn ? "burn" : "keep"),
+                     static_cast<int64_t>(company.leaver_grace_days)}));
+        TRY_VOID(database.run("UPDATE leavers SET due_ms = 0 WHERE attempts = 0"));
         TRY_VOID(database.run("DELETE FROM company_values"));
         sql::Executions rows;
         for (const CompanyValue& value : company.values) {

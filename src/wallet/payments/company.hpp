@@ -28,6 +28,8 @@ struct Company {
     std::string time_zone = "UTC";  ///< A name from the IANA time zone database.
     Language language = Language::en;
     LeaverBalance leaver_balance = LeaverBalance::keep;
+    uint64_t leaver_grace_days =
+        30;  ///< How long a disabled user keeps coins that are to be burned.
 
     /// Returns the time zone, or UTC if this machine does not know it.
     [[nodiscard]] cctz::time_zone zone() const;

@@ -39,23 +39,28 @@ std::vector<std::string> emails_of(std::span<const ImportStep> steps) {
     return out;
 }
 
-/// Returns the holder whom an import may update, or null if the address is nobody's trusted one.
-const EmailHolder* trusted_holder(const std::vector<EmailHolder>& holders) {
-    return holders.empty() || holders[0].state == EmailState::unverified ? nullptr : &holders[0];
-}
-
-Outcome<bool> takes_imported_name(sql::Database& database, const EmailHolder& holder,
-                                  const std::string& name) {
-    if (holder.user.name == name) {
-        return false;
+/// Returns the account that has or had the employee's address, or null if the employee needs a new
+/// one.
+const EmailHolder* trusted_holder(const std::vector<EmailHolder>& holders,
+                                  const Employee& employee) {
+    if (holders.empty() || holders[0].state == EmailState::unverified) {
+        return nullptr;
     }
-    return holder.user.name == holder.user.email ? Outcome<bool>(true)
-                                                 : is_unclaimed_import(database, holder.user.id);
+    // A file may still list a leaver, and never enables one. Only another name shows that the line
+    // may describe a successor.
+    const User& user = holders[0].user;
+    const bool is_renamed = search_form(user.name) != search_form(employee.name);
+    const Match match = match_person(
+        {.same_address = true, .owner_left = !user.active && is_renamed, .has_value = true});
+    return match == Match::same_person ? &holders[0] : nullptr;
 }
 
 /// Returns the user with the employee's details, or nothing if they change nothing.
-std::optional<User> with_imported_fields(User user, const Employee& employee, bool takes_name) {
-    bool changed = false;
+std::optional<User> with_imported_fields(User user, const Employee& employee) {
+    bool changed = !std::exchange(user.named_by_hr, true);
+    if (changed && !user.name.contains('@') && user.name != trim_spaces(employee.name)) {
+        user.login_name = user.name;
+    }
     const auto take = [&](std::string& stored, std::string_view typed) {
         const std::string_view text = trim_spaces(typed);
         if (!text.empty() && text != stored) {
@@ -63,21 +68,16 @@ std::optional<User> with_imported_fields(User user, const Employee& employee, bo
             changed = true;
         }
     };
-    take(user.name, takes_name ? std::string_view(employee.name) : std::string_view());
+    take(user.name, employee.name);
     take(user.department, employee.department);
     take(user.reading, employee.reading);
     return changed ? std::optional(std::move(user)) : std::nullopt;
 }
 
 /// Returns an existing account as the import leaves it, or nothing if it stays the same.
-Outcome<std::optional<User>> imported_update(sql::Database& database, const EmailHolder& holder,
-                                             const Employee& employee) {
-    if (holder.state != EmailState::current) {
-        return std::optional<User>{};
-    }
-    TRY(const bool takes_name,
-        takes_imported_name(database, holder, std::string(trim_spaces(employee.name))));
-    return with_imported_fields(holder.user, employee, takes_name);
+std::optional<User> imported_update(const EmailHolder& holder, const Employee& employee) {
+    return holder.state == EmailState::current ? with_imported_fields(holder.user, employee)
+                                               : std::nullopt;
 }
 
 /// Finds the employees who need a write and creates the missing keys, without holding a lock.
@@ -90,7 +90,7 @@ Outcome<std::vector<ImportStep>> plan_import(sql::Database& database, custody::S
     TRY(const auto holders, find_holders_of_emails(database, emails_of(all)));
     std::vector<AccountOrigin> origins;
     for (const ImportStep& step : all) {
-        if (trusted_holder(holders[step.index]) == nullptr) {
+        if (trusted_holder(holders[step.index], employees[step.index]) == nullptr) {
             origins.push_back({.issuer = step.profile.issuer, .subject = step.profile.subject});
         }
     }
@@ -99,9 +99,9 @@ Outcome<std::vector<ImportStep>> plan_import(sql::Database& database, custody::S
     std::vector<ImportStep> out;
     for (ImportStep& step : all) {
         bool needs_write = true;
-        if (const EmailHolder* const holder = trusted_holder(holders[step.index])) {
-            TRY(const auto updated, imported_update(database, *holder, employees[step.index]));
-            needs_write = updated.has_value();
+        if (const EmailHolder* const holder =
+                trusted_holder(holders[step.index], employees[step.index])) {
+            needs_write = imported_update(*holder, employees[step.index]).has_value();
         } else {
             TRY(step.account, create_account_key(signer, std::move(*next_id++)));
         }
@@ -116,11 +116,11 @@ Outcome<std::vector<ImportStep>> plan_import(sql::Database& database, custody::S
 Outcome<bool> update_imported_account(sql::Database& database, const std::string& email,
                                       const Employee& employee) {
     TRY(const auto holders, find_email_holders(database, email));
-    const EmailHolder* const holder = trusted_holder(holders);
+    const EmailHolder* const holder = trusted_holder(holders, employee);
     if (holder == nullptr) {
         return false;
     }
-    TRY(const auto updated, imported_update(database, *holder, employee));
+    const auto updated = imported_update(*holder, employee);
     if (updated) {
         TRY_VOID(save_user_details(database, holder->user, *updated));
     }
@@ -136,11 +136,16 @@ Outcome<void> apply_import(sql::Database& database, std::span<const ImportStep> 
     TRY(const auto holders, find_holders_of_emails(database, emails));
     TRY(std::set<std::string> taken, find_proposed_addresses(database, emails));
     std::vector<NewUser> added;
+    std::vector<std::pair<const User*, size_t>> leavers;  // With the index of the new account.
     for (size_t i = 0; i < steps.size(); ++i) {
         const ImportStep& step = steps[i];
-        if (step.account && trusted_holder(holders[i]) == nullptr &&
+        if (step.account && trusted_holder(holders[i], employees[step.index]) == nullptr &&
             taken.insert(emails[i]).second) {
             const Employee& employee = employees[step.index];
+            if (!holders[i].empty() && holders[i][0].state == EmailState::current) {
+                leavers.emplace_back(&holders[i][0].user, added.size());
+                TRY_VOID(release_imported_identity(database, emails[i]));
+            }
             added.push_back({.profile = step.profile,
                              .account = *step.account,
                              .department = std::string(trim_spaces(employee.department)),
@@ -148,7 +153,10 @@ Outcome<void> apply_import(sql::Database& database, std::span<const ImportStep> 
             results[step.index] = ImportResult::created;
         }
     }
-    TRY_VOID(insert_users(database, added));
+    TRY(const auto users, insert_users(database, added));
+    for (const auto& [leaver, index] : leavers) {
+        TRY_VOID(report_conflict(database, *leaver, users[index]));
+    }
     for (const ImportStep& step : steps) {
         if (results[step.index] != ImportResult::created) {
             TRY(const bool updated,
@@ -185,6 +193,12 @@ Outcome<std::string> parse_reading(std::string_view text) {
                                      USER_NAME_BYTES_MAX)));
     }
     return std::string(reading);
+}
+
+Outcome<void> release_imported_identity(sql::Database& database, const std::string& subject) {
+    TRY_VOID(database.run("UPDATE people SET subject = id WHERE issuer = $1 AND subject = $2",
+                          {std::string(IMPORT_ISSUER), subject}));
+    return {};
 }
 
 Outcome<void> validate_employee(const Employee& employee) {

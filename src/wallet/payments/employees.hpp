@@ -22,13 +22,17 @@ inline constexpr size_t DEPARTMENT_BYTES_MAX = 200;
 
 enum class ImportResult { created, updated, unchanged };
 
+/// Takes an import's subject from a predecessor who never logged in, so that a new account can have
+/// it.
+[[nodiscard]] Outcome<void> release_imported_identity(sql::Database& database,
+                                                      const std::string& subject);
+
 /// Fails with INVALID_REQUEST and the reason if one of the fields is unusable.
 [[nodiscard]] Outcome<void> validate_employee(const Employee& employee);
 
 /// Creates an account for each employee whose address is no user's current or former trusted
-/// address, and returns one result per employee. It updates an existing account's department and
-/// reading, and its name unless the identity provider has supplied one. Nothing is stored if an
-/// employee is invalid.
+/// address, and returns one result per employee. It updates an existing account's name,
+/// department and reading. Nothing is stored if an employee is invalid.
 ///
 /// Call it outside a transaction. It commits in short batches so that payments continue, and
 /// repeating it after an error completes the import.

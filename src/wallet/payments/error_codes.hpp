@@ -48,8 +48,9 @@ inline constexpr ErrorCode EMAIL_NOT_VERIFIED{
     "whether the address is verified.",
     "If users cannot choose their own address at the provider, set --trust-provider-emails."};
 inline constexpr ErrorCode LOGIN_NOT_ALLOWED{
-    "LOGIN_NOT_ALLOWED", "--login-domains or --provisioned-only excludes the user.",
-    "Log in with the company account, or ask an administrator to import it."};
+    "LOGIN_NOT_ALLOWED",
+    "The wallet's settings exclude the user, or the account waits for an administrator.",
+    "Log in with the company account, or ask an administrator to import or approve it."};
 inline constexpr ErrorCode AMBIGUOUS_EMAIL{"AMBIGUOUS_EMAIL",
                                            "Several active users have the email address.",
                                            "Merge or disable the duplicate accounts."};
@@ -113,6 +114,12 @@ inline constexpr ErrorCode ATTESTATION_NOT_SET_UP{
 inline constexpr ErrorCode PROPOSAL_NOT_FOUND{
     "PROPOSAL_NOT_FOUND", "The proposal does not exist, or was already approved or withdrawn.",
     "List the open proposals with /api/admin/proposals."};
+inline constexpr ErrorCode PROPOSAL_GROWN{
+    "PROPOSAL_GROWN", "The proposal would now create or remove more coins than it shows.",
+    "Withdraw the proposal, and make it again."};
+inline constexpr ErrorCode MASTER_KEY_MISMATCH{
+    "MASTER_KEY_MISMATCH", "The instance has another master key than the wallet's database.",
+    "Copy master.key from the instance that initialized the wallet."};
 inline constexpr ErrorCode PAYROLL_NOT_FOUND{"PAYROLL_NOT_FOUND", "No payroll batch has this name.",
                                              "List the batches with /api/admin/payrolls."};
 inline constexpr ErrorCode PAYROLL_CHANGED{

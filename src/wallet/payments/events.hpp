@@ -30,6 +30,8 @@ inline constexpr std::string_view ALLOWANCE_EXPIRING = "allowance.expiring";
 inline constexpr std::string_view REDEMPTION_CREATED = "redemption.created";
 inline constexpr std::string_view REDEMPTION_FULFILLED = "redemption.fulfilled";
 inline constexpr std::string_view REDEMPTION_REFUNDED = "redemption.refunded";
+/// For the administrators other than the proposer.
+inline constexpr std::string_view PROPOSAL_CREATED = "proposal.created";
 /// For the user who is asked to pay. The subject is the request, and the text is its note.
 inline constexpr std::string_view PAYMENT_REQUESTED = "payment.requested";
 

@@ -1,11 +1,14 @@
-// Links identities to accounts. Implements register_user() and sync_provider_user() of users.hpp.
+// Links identities to accounts and applies their claims. Implements the login functions of
+// users.hpp.
 #include <wallet/payments/users.hpp>
 
 #include <common/base/ascii.hpp>
 #include <wallet/payments/audit_log.hpp>
 #include <wallet/payments/employees.hpp>
+#include <wallet/payments/merges.hpp>
 #include <wallet/payments/metadata.hpp>
 #include <wallet/payments/recovery.hpp>
+#include <wallet/payments/role_rules.hpp>
 #include <wallet/payments/user_changes.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
@@ -17,25 +20,41 @@
 namespace otento::payments {
 namespace {
 
-constexpr std::string_view ACCOUNT_OF_IDENTITY = R"(, i.group_role, p.rehired, p.email_unconfirmed
+constexpr std::string_view ACCOUNT_OF_IDENTITY = R"(, i.group_role, p.rehired, p.email_unconfirmed,
+        i.claims_s, p.role_confirmed_ms
     FROM people i
     JOIN people p ON p.id = CASE WHEN i.merged_into = '' THEN i.id ELSE i.merged_into END
     WHERE i.issuer = $1 AND i.subject = $2)";
 
+constexpr uint64_t DAY_MS = 86'400'000;
+/// The precision of `role_confirmed_ms`, which spares most requests a write.
+constexpr int64_t CONFIRMATION_PRECISION_MS = 3'600'000;
+
 constexpr std::string_view CLAIM_ACCOUNT = R"(
-    UPDATE people SET issuer = $2, subject = $3, group_role = 'user', rehired = 0 WHERE id = $1)";
+    UPDATE people SET issuer = $2, subject = $3, rehired = 0 WHERE id = $1)";
+
+constexpr std::string_view SELECT_PROVEN_REHIRE = R"(
+    SELECT 1 FROM people WHERE id = $1 AND rehired = 1 AND email_unconfirmed = 0)";
 
 constexpr std::string_view SELECT_SCIM_HISTORY = R"(
     SELECT 1 FROM scim_users WHERE person = $1
     UNION ALL
     SELECT 1 FROM scim_deleted_users WHERE person = $1)";
 
+/// Finds the account $1 if SCIM provisions it, unless its employee number differs from that of $2.
+constexpr std::string_view SELECT_PROVISIONED_PEER = R"(
+    SELECT 1 FROM people a, people b
+    WHERE a.id = $1 AND b.id = $2 AND EXISTS (SELECT 1 FROM scim_users WHERE person = $1)
+      AND (a.employee_number = b.employee_number OR '' IN (a.employee_number, b.employee_number)))";
+
 /// The account to which an identity leads, and the role that the identity's groups last gave.
 struct Login {
     User user{};
     Role group_role = Role::user;
-    bool rehired = false;            ///< True if another identity may still claim the account.
+    bool rehired = false;            ///< True from a reactivation until the next login.
     bool email_unconfirmed = false;  ///< True if only SCIM vouches for the account's address.
+    int64_t claims_s = 0;
+    int64_t role_confirmed_ms = 0;
 };
 
 Outcome<std::optional<Login>> find_login(sql::Database& database, const UserProfile& profile) {
@@ -48,7 +67,9 @@ Outcome<std::optional<Login>> find_login(sql::Database& database, const UserProf
         Login{.user = user_from_row(rows[0]),
               .group_role = role_from(rows[0].text(USER_COLUMN_COUNT)).value_or(Role::user),
               .rehired = rows[0].number(USER_COLUMN_COUNT + 1) != 0,
-              .email_unconfirmed = rows[0].number(USER_COLUMN_COUNT + 2) != 0});
+              .email_unconfirmed = rows[0].number(USER_COLUMN_COUNT + 2) != 0,
+              .claims_s = rows[0].number(USER_COLUMN_COUNT + 3),
+              .role_confirmed_ms = rows[0].number(USER_COLUMN_COUNT + 4)});
 }
 
 /// Normalizes the name and the address. An address that the provider spells with full-width
@@ -67,8 +88,7 @@ bool has_trusted_email(const UserProfile& profile) {
     return profile.email_verified.value_or(false);
 }
 
-/// Returns the login after the profile's claims have been applied. Groups change the role only when
-/// they themselves change, so a role that was assigned in the wallet lasts.
+/// Returns the login after the profile's claims have been applied.
 Login apply_claims(Login login, const UserProfile& profile) {
     User& user = login.user;
     const bool is_named_by_email = user.name == user.email;
@@ -76,28 +96,35 @@ Login apply_claims(Login login, const UserProfile& profile) {
         user.email = profile.email;
         user.email_trusted = has_trusted_email(profile);
     }
-    if (!profile.name.empty()) {
+    if (!profile.name.empty() && user.named_by_hr) {
+        user.login_name =
+            profile.name == user.name || profile.name.contains('@') ? "" : profile.name;
+    } else if (!profile.name.empty()) {
         user.name = profile.name;
     } else if (is_named_by_email && user.email_trusted) {
         user.name = user.email;
     }
-    const Role group_role = profile.group_role.value_or(login.group_role);
-    if (group_role > login.group_role) {
-        user.role = std::max(user.role, group_role);
-    } else if (user.role <= login.group_role) {
-        user.role = std::min(user.role, group_role);
-    }
+    // A disabled account gets no role, so that enabling it restores none.
+    const Role group_role = std::min(profile.group_role.value_or(login.group_role),
+                                     user.active ? Role::admin : login.group_role);
+    const RoleGrant grant = apply_group_change({user.role, user.role_source},
+                                               {RoleSource::login, login.group_role, group_role});
+    user.role = grant.role;
+    user.role_source = grant.source;
     login.group_role = group_role;
     return login;
 }
 
 bool have_same_details(const User& a, const User& b) {
-    return a.name == b.name && a.email == b.email && a.email_trusted == b.email_trusted;
+    return a.name == b.name && a.login_name == b.login_name && a.email == b.email &&
+           a.email_trusted == b.email_trusted;
 }
 
 Outcome<void> store_login_role(sql::Database& database, const User& user, std::string_view cause) {
-    TRY_VOID(database.run("UPDATE people SET role = $2 WHERE id = $1",
-                          {user.id, std::string(to_string(user.role))}));
+    TRY_VOID(database.run(
+        "UPDATE people SET role = $2, role_source = $3, role_confirmed_ms = $4 WHERE id = $1",
+        {user.id, std::string(to_string(user.role)), std::string(to_string(user.role_source)),
+         static_cast<int64_t>(now_ms())}));
     return record_audit_event(
         database, user, fmt::format("received the role {} from {}", to_string(user.role), cause));
 }
@@ -137,12 +164,38 @@ bool is_first_admin(const LoginPolicy& policy, const UserProfile& profile) {
            std::ranges::count(policy.first_admins, profile.email) != 0;
 }
 
-/// Returns true if a login with an unknown identity may claim an account by its address.
-Outcome<bool> awaits_login(sql::Database& database, const User& user) {
-    TRY(const auto rehired,
-        database.run("SELECT 1 FROM people WHERE id = $1 AND rehired = 1 AND email_unconfirmed = 0",
-                     {user.id}));
-    return rehired.empty() ? is_unclaimed_import(database, user.id) : Outcome<bool>(true);
+/// An account that has the address of a login with an unknown identity.
+struct Candidate {
+    User user{};
+    Match match = Match::other_person;
+    bool has_login = false;
+};
+
+/// Returns the account with the login's address, and its relation to the login if that address is
+/// verified. An account that the login may claim comes first.
+Outcome<std::optional<Candidate>> find_candidate(sql::Database& database,
+                                                 const UserProfile& profile) {
+    TRY(auto holders, find_email_holders(database, profile.email));
+    std::optional<Candidate> out;
+    for (const EmailHolder& holder : holders) {
+        // A disabled duplicate must not lock out the owner of an enabled account.
+        if (holder.state != EmailState::current || holder.user.active != holders[0].user.active) {
+            break;
+        }
+        TRY(const auto rehired, database.run(SELECT_PROVEN_REHIRE, {holder.user.id}));
+        TRY(Evidence evidence,
+            with_account_use(database, holder.user,
+                             {.same_address = true, .owner_left = !holder.user.active}));
+        evidence.identity = evidence.has_login ? Comparison::different : Comparison::unknown;
+        if (!rehired.empty()) {
+            evidence.employee_number = Comparison::same;  // SCIM has compared it.
+        }
+        const Match match = match_person(evidence);
+        if (!out || (match == Match::same_person && out->match != match)) {
+            out = {holder.user, match, evidence.has_login};
+        }
+    }
+    return out;
 }
 
 /// Fails if the address belongs to a provisioned account that is not ready for the login, because a
@@ -177,36 +230,63 @@ Outcome<void> confirm_login(sql::Database& database, const User& user, const Use
     return {};
 }
 
-/// Returns the imported or rehired account that waits for a login with this address, if any.
-Outcome<std::optional<User>> find_waiting_import(sql::Database& database,
-                                                 const std::string& email) {
-    TRY(auto holders, find_email_holders(database, email));
-    for (EmailHolder& holder : holders) {
-        TRY(const bool is_unclaimed, awaits_login(database, holder.user));
-        // A disabled duplicate must not lock out the owner of an enabled account.
-        if (is_unclaimed && holder.state == EmailState::current &&
-            holder.user.active == holders[0].user.active) {
-            return std::optional(std::move(holder.user));
+/// Fails if a login cannot show whether it belongs to an imported or provisioned account.
+Outcome<void> check_address_is_usable(sql::Database& database, const UserProfile& profile,
+                                      const std::optional<Candidate>& candidate) {
+    if (profile.email.empty()) {
+        TRY(const auto scim, database.run("SELECT 1 FROM scim_tokens"));
+        if (!scim.empty()) {
+            return Err(Error(EMAIL_NOT_VERIFIED,
+                             "the identity provider sent no email address, so the wallet cannot "
+                             "find your account; ask the wallet's operator to set --email-claim"));
         }
     }
-    return std::optional<User>{};
-}
-
-/// Gives an unknown identity an account: the imported one with its address, or else a new one.
-Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfile profile,
-                     const LoginPolicy& policy) {
-    TRY(auto imported, find_waiting_import(database, profile.email));
-    if (imported && has_trusted_email(profile)) {
-        TRY_VOID(database.run(CLAIM_ACCOUNT, {imported->id, profile.issuer, profile.subject}));
-        TRY_VOID(
-            claim_lost_account(database, signer, imported->id, {profile.issuer, profile.subject}));
-        return *std::move(imported);
+    if (!candidate || candidate->match != Match::same_person || has_trusted_email(profile)) {
+        return {};
     }
-    if (imported && !profile.email_verified.has_value()) {
+    if (profile.email_verified.has_value()) {
         return Err(Error(EMAIL_NOT_VERIFIED,
                          "an imported account has your email address, but the identity provider "
-                         "does not say whether the address is verified; ask the wallet's operator "
-                         "to set --trust-provider-emails"));
+                         "reports the address as unverified; verify it there, or ask the wallet's "
+                         "operator to map the attribute email_verified"));
+    }
+    return Err(Error(EMAIL_NOT_VERIFIED,
+                     "an imported account has your email address, but the identity provider "
+                     "does not say whether the address is verified; ask the wallet's operator "
+                     "to set --trust-provider-emails"));
+}
+
+/// Leaves it to the administrators whether a new account and an earlier one have the same owner.
+/// A first administrator can log in meanwhile, because a new issuer causes a conflict for everyone.
+Outcome<void> report_login_conflict(sql::Database& database, User& added, const User& earlier,
+                                    bool is_first_admin) {
+    if (!earlier.active) {
+        return report_conflict(database, earlier, added);
+    }
+    TRY(const auto provisioned,
+        database.run("SELECT 1 FROM scim_users WHERE person = $1", {earlier.id}));
+    if (!provisioned.empty() && !is_first_admin) {
+        // SCIM could not disable the new account when its owner leaves.
+        added.active = false;
+        TRY_VOID(database.run("UPDATE people SET active = 0 WHERE id = $1", {added.id}));
+    }
+    return report_conflict(database, added, earlier);
+}
+
+/// Gives an unknown identity an account: the one that waits for it, or else a new one.
+Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfile profile,
+                     const LoginPolicy& policy) {
+    TRY(auto candidate, find_candidate(database, profile));
+    TRY_VOID(check_address_is_usable(database, profile, candidate));
+    if (candidate && !candidate->user.active && !candidate->has_login) {
+        // The login may be the owner's, and must not get around the decision to disable them.
+        return Err(Error(ACCOUNT_DISABLED, "your account is disabled; contact an administrator"));
+    }
+    if (candidate && candidate->match == Match::same_person) {
+        const std::string& id = candidate->user.id;
+        TRY_VOID(database.run(CLAIM_ACCOUNT, {id, profile.issuer, profile.subject}));
+        TRY_VOID(claim_lost_account(database, signer, id, {profile.issuer, profile.subject}));
+        return std::move(candidate->user);
     }
     TRY_VOID(check_not_provisioned(database, profile.email));
     if (policy.provisioned_only && !is_first_admin(policy, profile) &&
@@ -224,10 +304,41 @@ Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfi
     }
     TRY(const AccountKey account, create_account_key(database, signer, profile));
     TRY(User user, insert_user(database, profile, account));
+    if (has_trusted_email(profile) && candidate) {
+        TRY_VOID(report_login_conflict(database, user, candidate->user,
+                                       is_first_admin(policy, profile)));
+    }
     if (has_trusted_email(profile)) {
         TRY_VOID(claim_lost_account(database, signer, user.id, {IMPORT_ISSUER, profile.email}));
     }
     return user;
+}
+
+/// Handles a login with a disabled account's identity and the address of an account that waits for
+/// its first login. Merges them and returns true if the directory also describes the same person
+/// and the new account has nothing to lose. Otherwise the administrators decide.
+Outcome<bool> resolve_conflict(sql::Database& database, const User& earlier,
+                               const UserProfile& profile) {
+    if (!profile.is_login || !has_trusted_email(profile)) {
+        return false;
+    }
+    TRY(const auto candidate, find_candidate(database, profile));
+    if (!candidate || candidate->has_login || !check_merge({earlier, candidate->user})) {
+        return false;
+    }
+    const User* const added = &candidate->user;
+    TRY(const auto provisioned, database.run(SELECT_PROVISIONED_PEER, {added->id, earlier.id}));
+    TRY(const bool has_coins, has_received_coins(database, *added));
+    if (provisioned.empty() || has_coins || added->role != Role::user ||
+        search_form(added->name) != search_form(earlier.name)) {
+        TRY_VOID(report_conflict(database, earlier, *added));
+        return false;
+    }
+    TRY_VOID(apply_merge(database, {earlier, *added}));
+    TRY_VOID(record_audit_event(
+        database, *added,
+        fmt::format("returned, and the login merged the earlier account with ID {}", earlier.id)));
+    return true;
 }
 
 Outcome<User> link_identity(sql::Database& database, custody::Signer& signer,
@@ -235,9 +346,16 @@ Outcome<User> link_identity(sql::Database& database, custody::Signer& signer,
     return sql::transact(database, [&]() -> Outcome<User> {
         TRY_VOID(lock_users(database));
         TRY(auto login, find_login(database, profile));
+        if (login && !login->user.active) {
+            TRY(const bool is_resolved, resolve_conflict(database, login->user, profile));
+            if (!is_resolved) {
+                return login->user;
+            }
+            TRY(login, find_login(database, profile));
+        }
         if (!login) {
-            TRY(User user, enroll(database, signer, profile, policy));
-            login = Login{.user = std::move(user)};
+            TRY_VOID(enroll(database, signer, profile, policy));
+            TRY(login, find_login(database, profile));
         } else if (has_trusted_email(profile) &&
                    (!login->user.email_trusted || login->user.email != profile.email)) {
             TRY_VOID(claim_lost_account(database, signer, login->user.id,
@@ -248,23 +366,61 @@ Outcome<User> link_identity(sql::Database& database, custody::Signer& signer,
     });
 }
 
-/// Makes a user whom the operator has named an administrator. It does so once, so that a later
-/// demotion lasts, and again whenever the wallet has no administrator.
-Outcome<User> appoint_first_admin(sql::Database& database, User user) {
-    const std::string key = "first admin " + user.id;
-    TRY(const std::string appointed, read_metadata(database, key));
+std::string first_admin_key(const User& user) {
+    return "first admin " + user.id;
+}
+
+/// Returns true if the setting has appointed the user, or another holder of the address at the same
+/// identity provider.
+Outcome<bool> has_appointed(sql::Database& database, const User& user, const UserProfile& profile) {
+    TRY(auto holders, find_email_holders(database, profile.email));
+    for (const EmailHolder& holder : holders) {
+        TRY(const std::string mark, read_metadata(database, first_admin_key(holder.user)));
+        TRY(const auto same_issuer,
+            database.run("SELECT 1 FROM people WHERE id = $1 AND issuer = $2",
+                         {holder.user.id, profile.issuer}));
+        if (!mark.empty() && (holder.user.id == user.id || !same_issuer.empty())) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Makes a user whom the operator has named an administrator. It does so once for each address, so
+/// that a later demotion lasts, and again whenever the wallet has no administrator.
+Outcome<User> appoint_first_admin(sql::Database& database, User user, const UserProfile& profile) {
+    TRY(const bool appointed, has_appointed(database, user, profile));
     TRY(const int64_t admins, count_active_admins(database));
-    if (!user.active || (!appointed.empty() && admins > 0)) {
+    if (!user.active || (appointed && admins > 0)) {
         return user;
     }
     return sql::transact(database, [&]() -> Outcome<User> {
         TRY_VOID(lock_users(database));
-        TRY_VOID(write_metadata(database, key, "1"));
+        TRY_VOID(write_metadata(database, first_admin_key(user), "1"));
         if (std::exchange(user.role, Role::admin) != Role::admin) {
+            user.role_source = RoleSource::first_admins;
             TRY_VOID(store_login_role(database, user, "the setting --first-admins"));
         }
         return user;
     });
+}
+
+/// Records the time of a token's claims, and that they still list the group of the user's role.
+Outcome<void> record_claims_time(sql::Database& database, const Login& before, const User& user,
+                                 const UserProfile& claims) {
+    const auto now = static_cast<int64_t>(now_ms());
+    if (claims.issued_s > before.claims_s && (claims.group_role || claims.is_login)) {
+        TRY_VOID(database.run(
+            "UPDATE people SET claims_s = $3 WHERE issuer = $1 AND subject = $2 AND claims_s < $3",
+            {claims.issuer, claims.subject, claims.issued_s}));
+    }
+    if (user.role_source == RoleSource::login && claims.group_role >= user.role &&
+        before.user.role == user.role &&
+        now - before.role_confirmed_ms > CONFIRMATION_PRECISION_MS) {
+        TRY_VOID(
+            database.run("UPDATE people SET role_confirmed_ms = $2 WHERE id = $1", {user.id, now}));
+    }
+    return {};
 }
 
 }  // namespace
@@ -291,17 +447,67 @@ Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signe
         return Err(Error(ACCOUNT_NOT_REGISTERED,
                          "you have no wallet account yet; log in once on the wallet's web page"));
     }
+    if (before && !are_claims_current(claims, before->claims_s)) {
+        TRY_VOID(check_login_domain(policy, before->user));
+        return before->user;
+    }
     Login after = apply_claims(before.value_or(Login{}), claims);
     TRY_VOID(check_login_domain(policy, after.user));
     if (!before || !have_same_details(before->user, after.user) ||
         before->group_role != after.group_role || before->rehired ||
+        (!before->user.active && claims.is_login) ||
         (before->email_unconfirmed && has_trusted_email(claims))) {
         TRY(after.user, link_identity(database, signer, claims, policy));
     }
+    TRY_VOID(record_claims_time(database, before.value_or(Login{}), after.user, claims));
     if (is_first_admin(policy, claims)) {
-        return appoint_first_admin(database, std::move(after.user));
+        return appoint_first_admin(database, std::move(after.user), claims);
     }
     return std::move(after.user);
+}
+
+Outcome<void> end_unconfirmed_roles(sql::Database& database, const LoginPolicy& policy,
+                                    uint64_t at_ms) {
+    static const std::string QUERY = select_users(
+        ", p.role_confirmed_ms FROM people p WHERE p.role_source = 'login' AND "
+        "p.role_confirmed_ms < $1");
+    const auto since_ms =
+        static_cast<int64_t>(at_ms - std::min(at_ms, policy.group_role_days * DAY_MS));
+    TRY(const auto due, database.run(QUERY, {since_ms}));
+    if (policy.group_role_days == 0 || due.empty()) {
+        return {};
+    }
+    return sql::transact(database, [&]() -> Outcome<void> {
+        TRY_VOID(lock_users(database));
+        // The time of a role from an earlier release starts now.
+        TRY_VOID(
+            database.run("UPDATE people SET role_confirmed_ms = $1 WHERE role_source = "
+                         "'login' AND role_confirmed_ms = 0",
+                         {static_cast<int64_t>(at_ms)}));
+        TRY(const auto rows, database.run(QUERY, {since_ms}));
+        for (const sql::Row& row : rows) {
+            User user = user_from_row(row);
+            user.role = Role::user;
+            user.role_source = RoleSource::wallet;
+            TRY_VOID(store_login_role(database, user, "the setting --group-role-days"));
+            TRY_VOID(forget_login_groups(database, user_from_row(row)));
+        }
+        return {};
+    });
+}
+
+Outcome<void> forget_login_groups(sql::Database& database, const User& user) {
+    // A group above the user's role stays, because it shows that an administrator has demoted them.
+    constexpr std::string_view UPDATE = R"(
+        UPDATE people SET claims_s = $2,
+            group_role = CASE WHEN $3 IN ('admin', group_role) THEN 'user' ELSE group_role END
+        WHERE {})";
+    for (const std::string_view condition : {"id = $1", "merged_into = $1 AND merged_into <> ''"}) {
+        TRY_VOID(database.run(
+            fmt::format(UPDATE, condition),
+            {user.id, static_cast<int64_t>(now_ms() / 1'000), std::string(to_string(user.role))}));
+    }
+    return {};
 }
 
 }  // namespace otento::payments

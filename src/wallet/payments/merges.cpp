@@ -20,8 +20,12 @@ constexpr int SWEEP_HALVINGS_MAX = 10;
 // The duplicate is $1, and the kept account is $2.
 constexpr std::string_view MERGE_STATEMENTS[] = {
     "UPDATE people SET merged_into = $2 WHERE merged_into = $1 AND merged_into <> ''",
-    "UPDATE people SET merged_into = $2, active = 0, role = 'user' WHERE id = $1",
+    "UPDATE people SET merged_into = $2, active = 0, role = 'user', role_source = 'wallet', "
+    "group_role = 'user' WHERE "
+    "id = $1",
     "UPDATE scim_users SET person = $2 WHERE person = $1",
+    R"(UPDATE people SET employee_number = (SELECT employee_number FROM people WHERE id = $1)
+       WHERE id = $2 AND employee_number = '')",
     "UPDATE chats SET person = $2 WHERE person = $1",
     R"(INSERT INTO user_emails(email, person, state)
        SELECT email, CAST($2 AS TEXT), 'former' FROM user_emails WHERE person = $1 AND state <> 'unverified'
@@ -99,7 +103,8 @@ Outcome<void> check_merge(const Merge& merge) {
 }
 
 Outcome<bool> is_proven_duplicate(sql::Database& database, const Merge& merge) {
-    if (!merge.duplicate.email_trusted || !merge.kept.email_trusted ||
+    // The address of a disabled account may have passed to a successor.
+    if (!merge.duplicate.active || !merge.duplicate.email_trusted || !merge.kept.email_trusted ||
         normalize_email(merge.duplicate.email) != normalize_email(merge.kept.email)) {
         return false;
     }
@@ -125,6 +130,12 @@ Outcome<void> apply_merge(sql::Database& database, const Merge& merge) {
     if (merge.duplicate.email_trusted && !kept.email_trusted) {
         kept.email = merge.duplicate.email;
         kept.email_trusted = true;
+    }
+    if (merge.duplicate.named_by_hr && !kept.named_by_hr) {
+        kept.login_name =
+            kept.name.contains('@') || kept.name == merge.duplicate.name ? "" : kept.name;
+        kept.name = merge.duplicate.name;
+        kept.named_by_hr = true;
     }
     kept.department = kept.department.empty() ? merge.duplicate.department : kept.department;
     kept.reading = kept.reading.empty() ? merge.duplicate.reading : kept.reading;

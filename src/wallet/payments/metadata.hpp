@@ -25,6 +25,12 @@ inline constexpr const char* DEPLOYMENT_KEY = "deployment";
 /// The metadata key under which the encrypted master key is stored. The entry exists only if a KMS
 /// or PKCS#11 key encrypts the master key.
 inline constexpr const char* WRAPPED_MASTER_KEY = "master key";
+/// The metadata keys of public values that identify the master key: one for the time before the
+/// contract exists, and one that a signer can derive afterwards.
+inline constexpr const char* FIRST_MASTER_KEY_KEY = "first master key";
+inline constexpr const char* MASTER_KEY_CHECK_KEY = "master key check";
+/// The metadata key that exists if employees see their colleagues' ledger addresses by default.
+inline constexpr const char* COLLEAGUE_ADDRESSES_KEY = "colleague addresses";
 /// The metadata key of the HMAC secret that all wallet instances on this database share.
 inline constexpr const char* SHARED_SECRET_KEY = "secret";
 

@@ -180,7 +180,7 @@ TEST_F(PaymentsTest, matches_imported_users_only_by_verified_email) {
     const std::string listed_first = import("jo@example.com");
     EXPECT_EQ(log_in("jo", "jo@example.com", true), listed_first);
     EXPECT_EQ(import("jo@example.com"), listed_first);
-    EXPECT_EQ((*find_user(*database, listed_first))->name, "As known");
+    EXPECT_EQ((*find_user(*database, listed_first))->name, "As listed");
 
     const std::string listed_later = log_in("kim", "kim@example.com", true);
     EXPECT_EQ(import("kim@example.com"), listed_later);

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace otento::payments {
 namespace {
@@ -144,19 +145,24 @@ Outcome<void> queue_lines(const AdminContext& context, const PayrollBatch& batch
 Outcome<Submission> start_or_propose(const AdminContext& context, const PayrollBatch& batch,
                                      std::span<const PayrollResult> results) {
     const DueLines due = due_lines(batch, results);
-    TRY(const LimitUsage usage, read_limit_usage(context.database, context.admin.id, now_ms()));
-    const bool needs_approval = !due.is_approved && !usage.allows(due.action.amount);
+    TRY(const Clearance clearance, clear_supply_change(context, due.action.amount));
+    const bool needs_approval = !due.is_approved && clearance == Clearance::proposal;
     if (needs_approval && batch.proposal_id == due.hash) {
         return Submission{.proposal_id = due.hash};
     }
     TRY_VOID(withdraw_proposal(context, batch.proposal_id));
     if (needs_approval) {
-        return store_proposal(context, due.hash, due.action);
+        std::vector<std::string> recipients;
+        for (const AdminOperation& line : due.operations | std::views::take(RECIPIENTS_MAX)) {
+            recipients.push_back(line.user_id);
+        }
+        return store_proposal(context, due.hash, due.action, recipients);
     }
     // A confirmation that has nothing to pay is recorded once for each upload.
     if (!due.operations.empty() || !batch.is_confirmed) {
-        TRY_VOID(queue_lines(context, batch, due,
-                             {.counts_against_limit = usage.limit && !due.is_approved}));
+        TRY_VOID(queue_lines(
+            context, batch, due,
+            {.counts_against_limit = clearance == Clearance::counted && !due.is_approved}));
     }
     return Submission{.payroll_name = batch.name};
 }

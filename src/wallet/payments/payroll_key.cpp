@@ -1,8 +1,9 @@
 #include <wallet/payments/payroll_key.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/admin_operations.hpp>
+#include <wallet/money/amount.hpp>
 #include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/audit_log.hpp>
 
 #include <fmt/format.h>
 
@@ -51,12 +52,20 @@ constexpr std::string_view SELECT_IDLE_PAYROLL_KEY = R"(
 Outcome<Payment> set_mint_allowance(sql::Database& database, custody::Signer& signer,
                                     const Coin& coin, const uint256& amount,
                                     const std::string& id) {
-    return create_payment(database, signer, coin, {.id = TREASURY_ID, .role = Role::admin},
-                          {.kind = Kind::mint_allowance,
-                           .users = {PAYROLL_KEY_ID},
-                           .amount = amount,
-                           .idempotency_key = "mint allowance " + id},
-                          {});
+    const User treasury{.id = TREASURY_ID, .role = Role::admin};
+    const PaymentRequest request{.kind = Kind::mint_allowance,
+                                 .users = {PAYROLL_KEY_ID},
+                                 .amount = amount,
+                                 .idempotency_key = "mint allowance " + id};
+    TRY(const auto earlier, find_by_idempotency_key(database, treasury, request));
+    TRY(Payment payment, create_payment(database, signer, coin, treasury, request, {}));
+    if (!earlier) {
+        TRY_VOID(record_audit_event(
+            database, treasury,
+            fmt::format("set the mint allowance of the payroll key to {} {}",
+                        money::format_amount(amount, coin.decimals), coin.symbol)));
+    }
+    return payment;
 }
 
 /// Creates the allowance for a run if it should have one. Returns the payment's ID or NO_ALLOWANCE.

@@ -1,6 +1,7 @@
 #include <wallet/payments/proposals.hpp>
 
 #include <wallet/payments/approval_limit.hpp>
+#include <wallet/payments/events.hpp>
 
 #include <fmt/format.h>
 
@@ -71,8 +72,33 @@ Outcome<Submission> store_proposal(const AdminContext& context, const std::strin
             "INSERT INTO proposal_details(proposal, name, value) VALUES ($1, $2, $3)",
             {id, name, value}));
     }
-    TRY_VOID(record_action(context, {.action = action, .step = Step::proposed}));
+    TRY(const std::string event,
+        record_action(context, {.action = action, .step = Step::proposed}));
+    TRY_VOID(announce_proposal(context.database, event, context.admin.id));
     return Submission{.proposal_id = id};
+}
+
+Outcome<void> announce_proposal(sql::Database& database, const std::string& key,
+                                const std::string& proposer_id) {
+    return record_event(database, {.id = fmt::format("{} {}", PROPOSAL_CREATED, key),
+                                   .type = std::string(PROPOSAL_CREATED),
+                                   .actor_id = proposer_id == TREASURY_ID ? "" : proposer_id});
+}
+
+Outcome<void> check_approver(sql::Database& database, const std::string& proposer_id,
+                             const User& approver) {
+    TRY(const auto proposer, find_user(database, proposer_id));
+    if (proposer_id == approver.id || (proposer && proposer->merged_into == approver.id)) {
+        return Err(Error(SELF_APPROVAL,
+                         "you cannot approve your own proposal; ask another administrator"));
+    }
+    if (proposer_id != TREASURY_ID &&
+        !(proposer && proposer->active && proposer->role == Role::admin)) {
+        return Err(Error(PERMISSION_DENIED,
+                         "the proposer is no longer an administrator; withdraw the proposal "
+                         "and make it again"));
+    }
+    return {};
 }
 
 Outcome<std::optional<Proposal>> find_proposal(sql::Database& database, const std::string& id) {

@@ -21,6 +21,13 @@ struct Proposal {
 [[nodiscard]] Outcome<Submission> store_proposal(const AdminContext& context, const std::string& id,
                                                  const Action& action,
                                                  std::span<const std::string> recipient_ids = {});
+/// Notifies the administrators other than the proposer, once for each `key`.
+[[nodiscard]] Outcome<void> announce_proposal(sql::Database& database, const std::string& key,
+                                              const std::string& proposer_id);
+/// Fails unless `approver` is a second person, and the proposer is the wallet or still an
+/// administrator.
+[[nodiscard]] Outcome<void> check_approver(sql::Database& database, const std::string& proposer_id,
+                                           const User& approver);
 /// Returns the open proposal with this ID, if it exists.
 [[nodiscard]] Outcome<std::optional<Proposal>> find_proposal(sql::Database& database,
                                                              const std::string& id);

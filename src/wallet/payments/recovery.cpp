@@ -24,10 +24,14 @@ constexpr std::string_view SELECT_OWNED_AGAIN = R"(
     SELECT address FROM balances b WHERE ownerless = 1 AND EXISTS (
         SELECT 1 FROM people u WHERE u.address = b.address AND u.issuer <> 'recovered'))";
 
+// A user who had an identity before the lost account received coins cannot be its owner, because
+// that identity led to the user's own account. The address has passed to another person since.
 constexpr std::string_view SELECT_CLAIMED = R"(
     SELECT c.owner, c.address, c.sealed_key, c.person, u.name, b.amount
     FROM balances b CROSS JOIN account_claims c CROSS JOIN people u
     WHERE b.ownerless = 1 AND c.address = b.address AND u.id = c.person AND u.active = 1
+      AND c.proven_ms >= (SELECT at_ms FROM entries WHERE receiver = b.address
+                          ORDER BY block LIMIT 1)
       AND NOT EXISTS (SELECT 1 FROM people o WHERE o.id = c.owner AND o.issuer <> 'recovered')
       AND NOT EXISTS (SELECT 1 FROM payments p WHERE p.signer = c.owner AND p.state = 'sending'))";
 
@@ -97,10 +101,12 @@ Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signe
     if (!key) {
         return Err(Error(SIGNER_UNAVAILABLE, key.error()));
     }
-    TRY_VOID(database.run(R"(
-        INSERT INTO account_claims(address, owner, sealed_key, person) VALUES ($1, $2, $3, $4)
-        ON CONFLICT DO NOTHING)",
-                          {to_hex0x(key->address), owner, key->stored_key, user_id}));
+    TRY_VOID(database.run(
+        R"(
+        INSERT INTO account_claims(address, owner, sealed_key, person, proven_ms)
+        VALUES ($1, $2, $3, $4, $5)
+        ON CONFLICT (address) DO UPDATE SET person = excluded.person, proven_ms = excluded.proven_ms)",
+        {to_hex0x(key->address), owner, key->stored_key, user_id, static_cast<int64_t>(now_ms())}));
     return {};
 }
 

@@ -29,7 +29,7 @@ struct AccountOrigin {
 
 /// Records that a user has proven an identity other than the one with which their account was
 /// created. If a database restore lost an account of that identity, the wallet later moves its
-/// coins to this user. Repeating the call changes nothing.
+/// coins to this user. The latest claim of an identity replaces earlier ones.
 [[nodiscard]] Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,
                                                const std::string& user_id,
                                                const AccountOrigin& origin);

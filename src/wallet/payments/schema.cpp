@@ -65,16 +65,16 @@ sql::DbResult<void> lock_schema(sql::Database& database) {
         @postgres SELECT pg_advisory_xact_lock(hashtext('otento-wallet schema'));)");
 }
 
-Outcome<void> apply_migrations(sql::Database& database) {
+Outcome<void> apply_migrations(sql::Database& database, std::span<const Migration> known) {
     TRY(const auto rows, database.run("SELECT name FROM migrations"));
     std::vector<std::string> applied;
     for (const sql::Row& row : rows) {
         applied.push_back(row.text(0));
-        if (std::ranges::count(migrations(), applied.back(), &Migration::name) == 0) {
+        if (std::ranges::count(known, applied.back(), &Migration::name) == 0) {
             return Err(written_by_newer_release());
         }
     }
-    for (const Migration& migration : migrations()) {
+    for (const Migration& migration : known) {
         if (std::ranges::count(applied, migration.name) != 0) {
             continue;
         }
@@ -92,7 +92,7 @@ Outcome<void> apply_migrations(sql::Database& database) {
 
 }  // namespace
 
-Outcome<void> prepare_tables(sql::Database& database) {
+Outcome<void> apply_schema(sql::Database& database, std::span<const Migration> known) {
     return sql::transact(database, [&]() -> Outcome<void> {
         TRY_VOID(lock_schema(database));
         TRY_VOID(run_script(database, R"(
@@ -107,7 +107,13 @@ Outcome<void> prepare_tables(sql::Database& database) {
         }
         // Every backup must contain the secret, because payments' references depend on it.
         TRY_VOID(init_metadata(database, SHARED_SECRET_KEY, new_id() + new_id()));
-        TRY_VOID(apply_migrations(database));
+        return apply_migrations(database, known);
+    });
+}
+
+Outcome<void> prepare_tables(sql::Database& database) {
+    return sql::transact(database, [&]() -> Outcome<void> {
+        TRY_VOID(apply_schema(database, migrations()));
         return index_new_users(database);
     });
 }

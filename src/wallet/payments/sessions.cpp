@@ -13,7 +13,8 @@ namespace {
 
 /// A deprecated alias of ADMIN_SCOPE, which clients may send and stored tokens may have.
 constexpr std::string_view ADMIN_SCOPE_ALIAS = "office";
-constexpr std::string_view SCOPES[] = {"read", "pay", "bonus", ADMIN_SCOPE, ADMIN_SCOPE_ALIAS};
+constexpr std::string_view SCOPES[] = {"read",    "pay",       "bonus",
+                                       "metrics", ADMIN_SCOPE, ADMIN_SCOPE_ALIAS};
 constexpr uint64_t SESSION_LIFETIME_MS = uint64_t{12} * 3600 * 1000;  // Covers a working day.
 constexpr uint64_t TOKEN_DAY_MS = uint64_t{24} * 3600 * 1000;
 constexpr size_t TOKEN_NAME_BYTES_MAX = 200;
@@ -37,8 +38,9 @@ Outcome<std::string> join_scopes(const std::vector<std::string>& scopes) {
     };
     if (scopes.empty() || scopes.size() > std::size(SCOPES) ||
         !std::ranges::all_of(scopes, is_scope)) {
-        return Err(Error(INVALID_REQUEST,
-                         "a token needs at least one of the scopes read, pay, bonus and admin"));
+        return Err(
+            Error(INVALID_REQUEST,
+                  "a token needs at least one of the scopes read, pay, bonus, metrics and admin"));
     }
     return fmt::format("{}", fmt::join(scopes, " "));
 }

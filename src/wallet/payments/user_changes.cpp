@@ -4,6 +4,7 @@
 #include <wallet/payments/audit_log.hpp>
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/merges.hpp>
+#include <wallet/payments/proposals.hpp>
 #include <wallet/payments/user_emails.hpp>
 
 #include <fmt/format.h>
@@ -20,16 +21,17 @@ constexpr std::string_view INSERT_USER_CHANGE = R"(
     INSERT INTO user_changes(id, kind, proposer, person, target, at_ms)
     VALUES ($1, $2, $3, $4, $5, $6))";
 
-// Finds coins that the user $1 with the ledger address $2 has received or is about to receive, and
-// merges that concern the user.
-constexpr std::string_view SELECT_ACCOUNT_USE = R"(
+// Finds coins that the user $1 with the ledger address $2 has received or is about to receive.
+constexpr std::string_view SELECT_RECEIVED_COINS = R"(
     SELECT 1 WHERE EXISTS (SELECT 1 FROM entries WHERE receiver = $2)
         OR EXISTS (SELECT 1 FROM payments WHERE state = 'sending' AND receiver = $1)
         OR EXISTS (SELECT 1 FROM admin_operations
                    WHERE state <> 'created' AND state = 'queued' AND person = $1)
-        OR EXISTS (SELECT 1 FROM user_changes WHERE person = $1 AND kind <> 'address')
-        OR EXISTS (SELECT 1 FROM user_changes WHERE target = $1)
         OR EXISTS (SELECT 1 FROM people WHERE merged_into = $1 AND merged_into <> ''))";
+
+constexpr std::string_view SELECT_PROPOSED_CHANGE = R"(
+    SELECT 1 WHERE EXISTS (SELECT 1 FROM user_changes WHERE person = $1 AND kind <> 'address')
+        OR EXISTS (SELECT 1 FROM user_changes WHERE target = $1))";
 
 Outcome<User> require_account(sql::Database& database, const std::string& id) {
     TRY(auto user, find_user(database, id));
@@ -58,7 +60,8 @@ std::string describe_user_proposal(const UserProposal& proposal) {
 
 Outcome<UserProposal> user_proposal_of(sql::Database& database, const sql::Row& row) {
     UserProposal out{.id = row.text(0), .created_ms = static_cast<uint64_t>(row.number(4))};
-    TRY(out.proposer, require_account(database, row.text(1)));
+    TRY(auto proposer, find_user(database, row.text(1)));
+    out.proposer = std::move(proposer).value_or(User{.id = row.text(1)});
     TRY(out.user, require_account(database, row.text(2)));
     if (row.text(5) == "address") {
         out.email = row.text(3);
@@ -84,6 +87,10 @@ Outcome<std::string> propose_user_change(sql::Database& database, const UserProp
                            static_cast<int64_t>(now_ms())}));
     TRY_VOID(record_audit_event(database, proposal.proposer,
                                 "proposed " + describe_user_proposal(proposal)));
+    // One directory synchronization can propose hundreds of changes, so an hour's share one event.
+    TRY_VOID(announce_proposal(
+        database, fmt::format("users {} {}", proposal.proposer.id, now_ms() / 3'600'000),
+        proposal.proposer.id));
     return id;
 }
 
@@ -128,8 +135,8 @@ Outcome<bool> may_change_address_alone(sql::Database& database, const User& user
     }
     if (is_unclaimed) {
         // The next login with the new address claims the account, so it must be worth nothing.
-        TRY(const auto uses, database.run(SELECT_ACCOUNT_USE, {user.id, to_hex0x(user.address)}));
-        return uses.empty() && user.role == Role::user;
+        TRY(const Evidence use, with_account_use(database, user, {}));
+        return !use.has_value;
     }
     TRY(const auto rows, database.run("SELECT rehired FROM people WHERE id = $1", {user.id}));
     return rows[0].number(0) == 0;
@@ -211,15 +218,52 @@ Outcome<bool> is_proposed_address(sql::Database& database, const std::string& em
     return !proposed.empty();
 }
 
-Outcome<void> mark_as_rehired(sql::Database& database, const User& admin, const User& user) {
+Outcome<void> mark_as_rehired(sql::Database& database, const User& admin, const User& user,
+                              bool is_proven) {
     TRY(const auto rows,
-        database.run("UPDATE people SET rehired = 1 WHERE id = $1 RETURNING email_unconfirmed",
-                     {user.id}));
+        database.run("UPDATE people SET rehired = $2 WHERE id = $1 RETURNING email_unconfirmed",
+                     {user.id, int64_t{is_proven ? 1 : 2}}));
     if (rows[0].number(0) != 0) {
         TRY_VOID(
             propose_user_change(database, {.proposer = admin, .user = user, .email = user.email}));
     }
     return {};
+}
+
+Outcome<void> propose_admin(sql::Database& database, const User& admin, const User& user) {
+    TRY_VOID(propose_user_change(database, {.proposer = admin, .user = user}));
+    return {};
+}
+
+Outcome<bool> has_received_coins(sql::Database& database, const User& account) {
+    TRY(const auto rows,
+        database.run(SELECT_RECEIVED_COINS, {account.id, to_hex0x(account.address)}));
+    return !rows.empty();
+}
+
+Outcome<Evidence> with_account_use(sql::Database& database, const User& account,
+                                   Evidence evidence) {
+    TRY(const bool is_unclaimed, is_unclaimed_import(database, account.id));
+    TRY(const bool has_coins, has_received_coins(database, account));
+    TRY(const auto proposed, database.run(SELECT_PROPOSED_CHANGE, {account.id}));
+    evidence.has_login = !is_unclaimed;
+    evidence.has_value = has_coins || !proposed.empty() || account.role != Role::user;
+    return evidence;
+}
+
+Outcome<void> report_conflict(sql::Database& database, const User& duplicate, const User& kept) {
+    TRY_VOID(propose_user_change(
+        database, {.proposer = {.id = TREASURY_ID}, .user = duplicate, .kept = kept}));
+    return {};
+}
+
+Outcome<std::optional<User>> find_conflict(sql::Database& database,
+                                           const std::string& duplicate_id) {
+    TRY(const auto rows,
+        database.run("SELECT target FROM user_changes WHERE person = $1 AND kind = 'merge'",
+                     {duplicate_id}));
+    return rows.empty() ? Outcome<std::optional<User>>(std::optional<User>{})
+                        : find_user(database, rows[0].text(0));
 }
 
 Outcome<UserChangeResult> request_user_update(sql::Database& database, const User& admin,
@@ -265,7 +309,8 @@ Outcome<UserChangeResult> request_merge(sql::Database& database, const User& adm
         }
         TRY_VOID(check_merge(merge));
         TRY(const bool is_proven, is_proven_duplicate(database, merge));
-        if (!is_proven) {
+        TRY(const auto conflict, find_conflict(database, merge.duplicate.id));
+        if (!is_proven || conflict) {
             TRY(out.proposal_id,
                 propose_user_change(
                     database, {.proposer = admin, .user = merge.duplicate, .kept = merge.kept}));
@@ -290,33 +335,40 @@ Outcome<std::vector<UserProposal>> list_user_proposals(sql::Database& database) 
     return out;
 }
 
-Outcome<void> approve_user_proposal(sql::Database& database, const User& admin,
-                                    const std::string& id) {
-    return sql::transact(database, [&]() -> Outcome<void> {
+Outcome<std::string> approve_user_proposal(sql::Database& database, const User& admin,
+                                           const std::string& id) {
+    return sql::transact(database, [&]() -> Outcome<std::string> {
         TRY(const UserProposal proposal, take_user_proposal(database, id));
-        if (proposal.proposer.id == admin.id) {
-            return Err(Error(SELF_APPROVAL,
-                             "you cannot approve your own proposal; ask another administrator"));
+        TRY(const std::string limit, read_metadata(database, APPROVAL_LIMIT_KEY));
+        if (proposal.proposer.id == TREASURY_ID && !limit.empty()) {
+            return propose_user_change(
+                database, {.proposer = admin, .user = proposal.user, .kept = proposal.kept});
         }
-        if (!can_administer(proposal.proposer.role, proposal.proposer.active)) {
-            return Err(Error(PERMISSION_DENIED,
-                             "the proposer is no longer an administrator; withdraw the proposal "
-                             "and make it again"));
-        }
+        TRY_VOID(check_approver(database, proposal.proposer.id, admin));
         if (proposal.kept) {
             const Merge merge{.duplicate = proposal.user, .kept = *proposal.kept};
             TRY_VOID(check_merge(merge));
+            TRY(const bool awaits_login, is_unclaimed_import(database, merge.kept.id));
             TRY_VOID(apply_merge(database, merge));
+            if (awaits_login) {
+                // The approval also covers the first login, which may have a new subject.
+                TRY_VOID(mark_as_rehired(database, admin, merge.kept, true));
+            }
         } else if (!proposal.email.empty()) {
             TRY_VOID(store_address(database, proposal.user, proposal.email, true));
         } else {
-            TRY_VOID(
-                update_user(database, proposal.user.id, {.role = Role::admin, .active = true}));
+            TRY(const auto in_group,
+                database.run("SELECT 1 FROM scim_users WHERE person = $1 AND group_role = 'admin'",
+                             {proposal.user.id}));
+            const auto source = in_group.empty() ? RoleSource::wallet : RoleSource::scim;
+            TRY_VOID(update_user(database, proposal.user.id,
+                                 {.role = Role::admin, .active = true, .source = source}));
         }
-        return record_audit_event(
+        TRY_VOID(record_audit_event(
             database, admin,
             fmt::format("approved and completed {}, which {} proposed",
-                        describe_user_proposal(proposal), describe_account(proposal.proposer)));
+                        describe_user_proposal(proposal), describe_account(proposal.proposer))));
+        return std::string();
     });
 }
 

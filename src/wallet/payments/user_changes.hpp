@@ -2,6 +2,7 @@
 // account or a second approver waits for another administrator. Every step is audited.
 #pragma once
 
+#include <wallet/payments/account_match.hpp>
 #include <wallet/payments/users.hpp>
 
 #include <set>
@@ -39,11 +40,27 @@ struct UserChangeResult {
     sql::Database& database, std::span<const std::string> emails);
 /// Returns true if a normalized address is proposed for a user.
 [[nodiscard]] Outcome<bool> is_proposed_address(sql::Database& database, const std::string& email);
-/// Lets a returning employee's next login claim their account by its address, even with a new
-/// subject. An address that one administrator has set alone is proposed first. The caller must have
-/// called lock_users().
+/// Records that a leaver's account was enabled again. If `is_proven`, the next login may claim it
+/// by its address, even with a new subject; an address that one administrator has set alone is then
+/// proposed first. The caller must have called lock_users().
 [[nodiscard]] Outcome<void> mark_as_rehired(sql::Database& database, const User& admin,
-                                            const User& user);
+                                            const User& user, bool is_proven);
+/// Proposes making a user an administrator. The caller must have called lock_users().
+[[nodiscard]] Outcome<void> propose_admin(sql::Database& database, const User& admin,
+                                          const User& user);
+
+/// Returns `evidence` with the fields has_login and has_value of an account.
+[[nodiscard]] Outcome<Evidence> with_account_use(sql::Database& database, const User& account,
+                                                 Evidence evidence);
+/// Returns true if the account has received coins or is about to, also through a merge.
+[[nodiscard]] Outcome<bool> has_received_coins(sql::Database& database, const User& account);
+/// Lets the administrators decide whether two accounts belong to one person, by a merge that the
+/// wallet proposes. The caller must have called lock_users().
+[[nodiscard]] Outcome<void> report_conflict(sql::Database& database, const User& duplicate,
+                                            const User& kept);
+/// Returns the account into which the wallet has proposed to merge this one, if there is one.
+[[nodiscard]] Outcome<std::optional<User>> find_conflict(sql::Database& database,
+                                                         const std::string& duplicate_id);
 
 struct MergeRequest {
     std::string duplicate_id{};
@@ -66,9 +83,11 @@ struct UserProposal {
 };
 /// Returns the open proposals, oldest first.
 [[nodiscard]] Outcome<std::vector<UserProposal>> list_user_proposals(sql::Database& database);
-/// Carries out the proposal of another user, who must still be an administrator.
-[[nodiscard]] Outcome<void> approve_user_proposal(sql::Database& database, const User& admin,
-                                                  const std::string& id);
+/// Carries out the proposal of another user, who must still be an administrator. While an approval
+/// limit is set, a proposal of the wallet becomes the approver's own instead, and its ID is
+/// returned.
+[[nodiscard]] Outcome<std::string> approve_user_proposal(sql::Database& database, const User& admin,
+                                                         const std::string& id);
 /// Deletes a proposal. Any administrator may do so.
 [[nodiscard]] Outcome<void> withdraw_user_proposal(sql::Database& database, const User& admin,
                                                    const std::string& id);

@@ -30,11 +30,13 @@ constexpr std::string_view SELECT_UNREACHABLE_IMPORTS = R"(
     WHERE u.state = 'unverified' AND e.email = u.email AND e.state = 'current' AND i.id = e.person
       AND i.issuer = $1 AND (SELECT active FROM people WHERE id = u.person) = 1
       AND NOT EXISTS (SELECT 1 FROM people m
-                      WHERE m.merged_into = i.id AND m.merged_into <> '' AND m.issuer <> $1))";
+                      WHERE m.merged_into = i.id AND m.merged_into <> '' AND m.issuer <> $1)
+    UNION ALL SELECT person FROM user_changes WHERE kind = 'merge'
+    UNION ALL SELECT target FROM user_changes WHERE kind = 'merge')";
 
 constexpr std::string_view UPDATE_USER_DETAILS = R"(
     UPDATE people SET name = $2, email = $3, email_trusted = $4, sort_key = $5, search_text = $6,
-                      department = $7, reading = $8
+                      department = $7, reading = $8, named_by_hr = $9, login_name = $10
     WHERE id = $1)";
 
 Outcome<void> add_former_email(sql::Database& database, const std::string& user_id,
@@ -46,10 +48,10 @@ Outcome<void> add_former_email(sql::Database& database, const std::string& user_
 }
 
 Outcome<void> write_user_details(sql::Database& database, const User& user) {
-    TRY_VOID(
-        database.run(UPDATE_USER_DETAILS,
-                     {user.id, user.name, user.email, int64_t{user.email_trusted},
-                      sort_key_of(user), search_text_of(user), user.department, user.reading}));
+    TRY_VOID(database.run(UPDATE_USER_DETAILS,
+                          {user.id, user.name, user.email, int64_t{user.email_trusted},
+                           sort_key_of(user), search_text_of(user), user.department, user.reading,
+                           int64_t{user.named_by_hr}, user.login_name}));
     TRY_VOID(add_search_terms(database, {&user, 1}));
     return add_current_emails(database, {&user, 1});
 }

@@ -72,6 +72,7 @@ std::vector<std::string> terms_of(const User& user, bool with_email) {
         add(search_words(user.email), false);
     }
     add(reading_words(user.reading), true);
+    add(search_words(user.login_name), true);
     std::ranges::sort(out);
     return out;
 }
@@ -201,9 +202,10 @@ std::string sort_key_of(const User& user) {
 }
 
 std::string search_text_of(const User& user) {
-    return fmt::format("{} {} {}", valid_prefix(search_form(user.name), SEARCH_TEXT_BYTES_MAX),
-                       valid_prefix(search_form(user.email), SEARCH_TEXT_BYTES_MAX),
-                       valid_prefix(search_form(user.reading), SEARCH_TEXT_BYTES_MAX));
+    return fmt::format(
+        "{} {} {}", valid_prefix(search_form(user.name), SEARCH_TEXT_BYTES_MAX),
+        valid_prefix(search_form(user.email), SEARCH_TEXT_BYTES_MAX),
+        valid_prefix(search_form(user.reading + user.login_name), SEARCH_TEXT_BYTES_MAX));
 }
 
 Outcome<void> add_search_terms(sql::Database& database, std::span<const User> users) {

@@ -15,11 +15,13 @@ namespace otento::payments {
 namespace {
 
 constexpr std::array<std::string_view, 3> ROLES{"user", "auditor", "admin"};
+constexpr std::array<std::string_view, 4> ROLE_SOURCES{"wallet", "login", "scim", "first-admins"};
 
 constexpr std::string_view INSERT_USER = R"(
     INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key, nonce,
-                       created_ms, email_trusted, sort_key, search_text, department, reading)
-    VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9, $10, $11, $12, $13, $14)
+                       created_ms, email_trusted, sort_key, search_text, department, reading,
+                       named_by_hr)
+    VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $8, 0, $9, $10, $11, $12, $13, $14, $15)
     ON CONFLICT DO NOTHING RETURNING id)";
 
 constexpr std::string_view SELECT_LOGIN_OF_ACCOUNT = R"(
@@ -78,7 +80,12 @@ std::optional<Role> role_from(std::string_view text) noexcept {
                                 : std::optional(static_cast<Role>(found - ROLES.begin()));
 }
 
+std::string_view to_string(RoleSource source) noexcept {
+    return ROLE_SOURCES[static_cast<size_t>(source)];
+}
+
 User user_from_row(const sql::Row& row) {
+    const auto source = std::ranges::find(ROLE_SOURCES, row.text(13));
     return {.id = row.text(0),
             .name = row.text(1),
             .email = row.text(2),
@@ -91,7 +98,12 @@ User user_from_row(const sql::Row& row) {
             .department = row.text(9),
             .reading = row.text(10),
             .picture = row.text(11),
-            .language = language_from(row.text(12))};
+            .language = language_from(row.text(12)),
+            .role_source = source == ROLE_SOURCES.end()
+                               ? RoleSource::wallet
+                               : static_cast<RoleSource>(source - ROLE_SOURCES.begin()),
+            .named_by_hr = row.number(14) != 0,
+            .login_name = row.text(15)};
 }
 
 std::string select_users(std::string_view rest) {
@@ -127,12 +139,13 @@ Outcome<std::vector<User>> insert_users(sql::Database& database, std::span<const
                  .address = account.key.address,
                  .email_trusted = profile.email_verified.value_or(false) && !profile.email.empty(),
                  .department = department,
-                 .reading = reading});
+                 .reading = reading,
+                 .named_by_hr = profile.issuer == IMPORT_ISSUER && profile.name != profile.email});
         rows.push_back({user.id, profile.issuer, profile.subject, user.name, user.email,
                         std::string(to_string(user.role)), to_hex0x(user.address),
                         account.key.stored_key, static_cast<int64_t>(now_ms()),
                         int64_t{user.email_trusted}, sort_key_of(user), search_text_of(user),
-                        user.department, user.reading});
+                        user.department, user.reading, int64_t{user.named_by_hr}});
     }
     TRY(const auto inserted, database.run_each(INSERT_USER, std::move(rows)));
     if (std::ranges::any_of(inserted, &std::vector<sql::Row>::empty)) {
@@ -239,6 +252,7 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
         const bool was_active_admin = is_active_admin(*user);
         const bool was_active = user->active;
         user->role = change.role.value_or(user->role);
+        user->role_source = change.role ? change.source : user->role_source;
         user->active = change.active.value_or(user->active);
         TRY(const int64_t admins, count_active_admins(database));
         if (was_active_admin && !is_active_admin(*user) && admins <= 1) {
@@ -246,13 +260,32 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
                 LAST_ADMINISTRATOR,
                 "cannot demote or disable the last administrator; appoint another one first"));
         }
-        TRY_VOID(database.run("UPDATE people SET role = $2, active = $3 WHERE id = $1",
-                              {id, std::string(to_string(user->role)), int64_t{user->active}}));
+        TRY_VOID(
+            database.run("UPDATE people SET role = $2, active = $3, role_source = $4 WHERE id = $1",
+                         {id, std::string(to_string(user->role)), int64_t{user->active},
+                          std::string(to_string(user->role_source))}));
         if (user->active != was_active) {
             TRY_VOID(record_active_change(database, *user));
         }
         return *std::move(user);
     });
+}
+
+Outcome<void> check_master_key(sql::Database& database, custody::Signer& signer) {
+    // The payroll key is derived from the master key, so its address identifies that key. It also
+    // does so in a database of an earlier release.
+    TRY(const AccountKey derived, create_account_key(signer, PAYROLL_KEY_ID));
+    const std::string own = to_hex0x(derived.key.address);
+    TRY(const auto stored, database.run("SELECT address FROM people WHERE id = $1", {derived.id}));
+    TRY(const std::string expected,
+        init_metadata(database, MASTER_KEY_CHECK_KEY, stored.empty() ? own : stored[0].text(0)));
+    return own == expected ? Outcome<void>{} : Err(master_key_mismatch());
+}
+
+Error master_key_mismatch() {
+    return {MASTER_KEY_MISMATCH,
+            "the master key is not the one of this database; replace the file master.key with a "
+            "copy from the instance that initialized the wallet"};
 }
 
 Outcome<std::string> read_treasury_key(sql::Database& database) {

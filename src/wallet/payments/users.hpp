@@ -19,6 +19,11 @@ enum class Role { user, auditor, admin };
 /// Returns the role with this name, or nothing if the name is unknown.
 [[nodiscard]] std::optional<Role> role_from(std::string_view text) noexcept;
 
+/// What has given a user their role: an administrator, the groups of a login, SCIM's groups, or the
+/// setting --first-admins.
+enum class RoleSource { wallet, login, scim, first_admins };
+[[nodiscard]] std::string_view to_string(RoleSource source) noexcept;
+
 /// An account in the wallet.
 struct User {
     std::string id{};
@@ -36,13 +41,17 @@ struct User {
     std::string reading{};               ///< The pronunciation of the name, such as its kana.
     std::string picture{};               ///< The hash of the user's picture (images.hpp), or empty.
     std::optional<Language> language{};  ///< Empty if the company's default applies.
+    RoleSource role_source = RoleSource::wallet;
+    bool named_by_hr = false;  ///< True if an import or SCIM has supplied `name`.
+    std::string login_name{};  ///< The identity provider's name for the user, if it is not `name`.
 };
 
 /// The columns that user_from_row() reads, for a query that names the table `people` as `p`.
 inline constexpr std::string_view USER_COLUMNS =
     "p.id, p.name, p.email, p.role, p.active, p.address, p.email_trusted, p.merged_into, "
-    "p.chat_link_count, p.department, p.reading, p.picture, p.language";
-inline constexpr size_t USER_COLUMN_COUNT = 13;
+    "p.chat_link_count, p.department, p.reading, p.picture, p.language, p.role_source, "
+    "p.named_by_hr, p.login_name";
+inline constexpr size_t USER_COLUMN_COUNT = 16;
 /// Reads a user from a row that starts with USER_COLUMNS.
 [[nodiscard]] User user_from_row(const sql::Row& row);
 /// Returns an SQL query that selects USER_COLUMNS, followed by the text `rest`.
@@ -73,6 +82,8 @@ struct UserProfile {
     std::optional<bool> email_verified{};
     /// The role that the user's groups give. It has no value if the provider sent no groups.
     std::optional<Role> group_role{};
+    bool is_login = true;  ///< False for a bearer token, whose claims may be outdated.
+    int64_t issued_s = 0;  ///< The token's time of issue, or 0 if it has none.
 };
 
 /// The operator's rules for logins. Addresses and domains are normalized.
@@ -83,6 +94,8 @@ struct LoginPolicy {
     std::vector<std::string> domains{};
     /// If true, a login creates an account only for an administrator.
     bool provisioned_only = false;
+    /// A role from a login's groups ends if no token confirms it for this long. 0 means never.
+    uint32_t group_role_days = 30;
 };
 
 /// Returns the user with the profile's identity, creating the account and its key if necessary.
@@ -95,6 +108,14 @@ struct LoginPolicy {
 [[nodiscard]] Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signer,
                                                const UserProfile& profile,
                                                const LoginPolicy& policy = {});
+
+/// Ends the roles that no token has confirmed within `policy.group_role_days` before `at_ms`. The
+/// user's next login gives the role again.
+[[nodiscard]] Outcome<void> end_unconfirmed_roles(sql::Database& database,
+                                                  const LoginPolicy& policy, uint64_t at_ms);
+
+/// Makes a user's tokens so far outdated, and lets a new token give the role in `user` again.
+[[nodiscard]] Outcome<void> forget_login_groups(sql::Database& database, const User& user);
 
 /// The ID and key of an account that is not stored yet.
 struct AccountKey {
@@ -152,11 +173,17 @@ struct NewUser {
 struct UserUpdate {
     std::optional<Role> role{};
     std::optional<bool> active{};
+    RoleSource source = RoleSource::wallet;  ///< The source of `role`.
 };
 /// Changes a user's role or enabled state and returns the updated user. Fails if that would demote
 /// or disable the last active administrator.
 [[nodiscard]] Outcome<User> update_user(sql::Database& database, const std::string& id,
                                         const UserUpdate& change);
+
+/// Fails if the signer has another master key than the wallet's other instances. The first call for
+/// a database records which key that is.
+[[nodiscard]] Outcome<void> check_master_key(sql::Database& database, custody::Signer& signer);
+[[nodiscard]] Error master_key_mismatch();
 
 /// Returns the treasury account's encrypted key, or the name of its KMS or PKCS#11 key.
 [[nodiscard]] Outcome<std::string> read_treasury_key(sql::Database& database);

@@ -98,7 +98,8 @@ TEST_F(UsersTest, pays_only_imported_or_verified_addresses) {
     EXPECT_EQ(found("new@x", true).size(), 2u);
     EXPECT_EQ(list_duplicates(*database, "", 5)->at(0).users.size(), 2u);
     EXPECT_EQ(log_in({.subject = "e", .email = "new@x"}).error().code, EMAIL_NOT_VERIFIED);
-    EXPECT_NE(log_in({.subject = "w", .email = "ｎew@x", .email_verified = true})->id, newcomer.id);
+    EXPECT_EQ(log_in({.subject = "w", .email = "ｎew@x", .email_verified = true}).error().code,
+              EMAIL_NOT_VERIFIED);
     EXPECT_EQ(verified("new").id, newcomer.id);
 }
 
@@ -154,11 +155,84 @@ TEST_F(UsersTest, appoints_first_admins_once_or_when_there_is_none) {
     EXPECT_EQ(verified("jo", {}, rules).role, Role::admin);
 }
 
+TEST_F(UsersTest, does_not_appoint_the_next_owner_of_a_first_admins_address) {
+    const LoginPolicy rules{.first_admins = {"jo@x"}};
+    verified("jo", {}, rules);
+    ASSERT_TRUE(log_in({.subject = "jo", .email = "joanna@x", .email_verified = true}));
+    EXPECT_EQ(log_in({.subject = "2", .email = "jo@x", .email_verified = true}, rules)->role,
+              Role::user);
+}
+
+TEST_F(UsersTest, ignores_the_claims_of_an_older_token) {
+    const auto role_with = [&](Role group_role, bool is_login, int64_t issued_s) {
+        return log_in({.subject = "jo",
+                       .name = "Jo",
+                       .group_role = group_role,
+                       .is_login = is_login,
+                       .issued_s = issued_s})
+            ->role;
+    };
+    EXPECT_EQ(role_with(Role::user, true, 100), Role::user);
+    EXPECT_EQ(role_with(Role::user, true, 200), Role::user);
+    EXPECT_EQ(role_with(Role::admin, false, 150), Role::user);
+    EXPECT_EQ(role_with(Role::admin, false, 250), Role::admin);
+    EXPECT_EQ(role_with(Role::user, true, 250), Role::user);
+    EXPECT_EQ(role_with(Role::admin, false, 250), Role::user);
+}
+
+TEST_F(UsersTest, ends_a_role_from_groups_that_no_token_confirms) {
+    const User jo = verified("jo", Role::admin);
+    const User kim = verified("kim");
+    ASSERT_TRUE(update_user(*database, kim.id, {.role = Role::admin}));
+    const auto admins_after = [&](uint64_t days, const LoginPolicy& rules = {}) {
+        EXPECT_TRUE(end_unconfirmed_roles(*database, rules, now_ms() + days * 86'400'000));
+        return *count_active_admins(*database);
+    };
+    EXPECT_EQ(jo.role_source, RoleSource::login);
+    EXPECT_EQ(admins_after(29), 2);
+    EXPECT_EQ(admins_after(31, {.group_role_days = 0}), 2);
+    EXPECT_EQ(admins_after(31), 1);
+    EXPECT_EQ(verified("jo", Role::admin).role, Role::admin);
+}
+
+TEST_F(UsersTest, keeps_the_imported_name_and_finds_that_of_the_login_too) {
+    imported("若宮 葵", "aoi@x");
+    ASSERT_TRUE(
+        log_in({.subject = "a", .name = "Aoi Wakamiya", .email = "aoi@x", .email_verified = true}));
+    verified("kota");
+    imported("青葉 光太", "kota@x");
+    EXPECT_EQ(found("若宮"), Names{"若宮 葵"});
+    EXPECT_EQ(found("wakamiya"), Names{"若宮 葵"});
+    EXPECT_EQ(verified("kota").name, "青葉 光太");
+}
+
+TEST_F(UsersTest, leaves_a_conflict_to_two_administrators_while_a_limit_is_set) {
+    const User aoi = verified("aoi", Role::admin);
+    const User genki = verified("genki", Role::admin);
+    const User leaver = *update_user(*database, verified("jo").id, {.active = false});
+    const User added = *log_in({.subject = "2", .email = "jo@x", .email_verified = true});
+    EXPECT_EQ(*find_unreachable_imports(*database), (std::set{leaver.id, added.id}));
+    ASSERT_TRUE(write_metadata(*database, APPROVAL_LIMIT_KEY, "100"));
+    const std::string id =
+        *approve_user_proposal(*database, aoi, list_user_proposals(*database)->at(0).id);
+    EXPECT_EQ(approve_user_proposal(*database, aoi, id).error().code, SELF_APPROVAL);
+    ASSERT_TRUE(approve_user_proposal(*database, genki, id));
+    EXPECT_EQ(merged_accounts(*database, added.id)->at(0).id, leaver.id);
+}
+
+TEST_F(UsersTest, rejects_a_second_master_key) {
+    custody::LocalSigner other{Hash::from(Bytes(Hash::SIZE, 1)), {.chain_id = 1337}, clock};
+    EXPECT_TRUE(check_master_key(*database, signer));
+    EXPECT_EQ(check_master_key(*database, other).error().code, MASTER_KEY_MISMATCH);
+    EXPECT_TRUE(check_master_key(*database, signer));
+}
+
 TEST_F(UsersTest, limits_login_to_domains_and_to_provisioned_users) {
     const auto admits = [&](const std::string& email, bool is_verified, const LoginPolicy& rules) {
         const auto user =
             log_in({.subject = email, .email = email, .email_verified = is_verified}, rules);
-        EXPECT_TRUE(user || user.error().code == LOGIN_NOT_ALLOWED);
+        EXPECT_TRUE(user || user.error().code == LOGIN_NOT_ALLOWED ||
+                    user.error().code == EMAIL_NOT_VERIFIED);
         return user.has_value();
     };
     EXPECT_TRUE(admits("a@other", true, {}));
@@ -385,6 +459,25 @@ TEST_F(UsersTest, expires_new_tokens_but_not_those_of_earlier_releases) {
         ASSERT_TRUE(create_token(*database, jo, std::to_string(i), {"read"}));
     }
     EXPECT_EQ(create_token(*database, jo, "more", {"read"}).error().code, TOO_MANY_TOKENS);
+}
+
+TEST_F(UsersTest, migrates_the_employee_numbers_and_roles_of_provisioned_users) {
+    database = *sql::open_database(":memory:");
+    const auto first_new = std::ranges::find(migrations(), "480-access", &Migration::name);
+    ASSERT_TRUE(apply_schema(*database, {migrations().begin(), first_new}));
+    ASSERT_TRUE(database->run(R"(
+        INSERT INTO people(id, issuer, subject, name, email, role, active, address, sealed_key,
+                           nonce, created_ms)
+        VALUES ('jo', 'provider', 'jo', 'Jo', 'jo@x', 'admin', 1, '0x01', '', 0, 0))"));
+    ASSERT_TRUE(database->run(R"(
+        INSERT INTO scim_users(id, name_key, external_id, document, created_ms, modified_ms, person,
+                               active, group_role)
+        VALUES ('jo', 'jo', '', $1, 0, 0, 'jo', 1, 'admin'))",
+                              {R"({"urn:ietf:params:scim:schemas:extension:enterprise:2.0:User":
+                                  {"employeeNumber":"17"}})"}));
+    ASSERT_TRUE(prepare_tables(*database));
+    EXPECT_EQ(number("SELECT count(*) FROM people WHERE employee_number = '17'"), 1);
+    EXPECT_EQ((*find_user(*database, "jo"))->role_source, RoleSource::scim);
 }
 
 TEST_F(UsersTest, records_a_leaver_until_the_account_is_enabled_or_merged) {

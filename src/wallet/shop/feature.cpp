@@ -11,6 +11,11 @@ Outcome<bool> run_redemption_job(api::Context& context, sql::Database& database)
     return settle_finished_redemptions(services_for(context, database));
 }
 
+Outcome<payments::Submission> carry_out_refund(api::Request& request,
+                                               const payments::AuditRecord& record) {
+    return approve_refund(request.admin_context(), record);
+}
+
 }  // namespace
 
 api::Feature feature() {
@@ -23,7 +28,8 @@ api::Feature feature() {
                                 {PAYMENT_REQUEST_NOT_FOUND, 404},
                                 {PAYMENT_REQUEST_PAID, 409},
                                 {PAYMENT_REQUEST_CANCELED, 409},
-                                {TOO_MANY_PAYMENT_REQUESTS, 409}}};
+                                {TOO_MANY_PAYMENT_REQUESTS, 409}},
+                     .proposal_kinds = {{.name = REFUND_ACTION, .carry_out = carry_out_refund}}};
     add_reward_routes(out.routes);
     add_redemption_routes(out.routes);
     add_request_routes(out.routes);

@@ -28,7 +28,7 @@ void write_redemption(jsonrpc::Writer& out, const api::Context& context,
     out.key("reward").begin_object().key("id").string(redemption.reward_id);
     out.key("name").string(redemption.reward_name);
     out.key("emoji").string(redemption.reward_emoji).end_object();
-    api::write_colleague(out.key("user"), redemption.user);
+    api::write_colleague(out.key("user"), context, redemption.user);
     out.key("price").string(money::format_amount(redemption.price, context.coin.decimals));
     out.key("note").string(redemption.note);
     out.key("atMs").number(static_cast<uint64_t>(redemption.position.created_ms));
@@ -111,8 +111,11 @@ api::HandlerResult post_fulfillment(api::Request& request) {
 api::HandlerResult post_refund(api::Request& request) {
     const RefundOrder order{.redemption_id = request.value("id"),
                             .reason = request.value("reason")};
-    TRY(const Redemption redemption, refund_redemption(request.admin_context(), order));
-    return await_redemption(request, redemption, Reported::refund);
+    TRY(const RefundResult result, refund_redemption(request.admin_context(), order));
+    if (!result.proposal_id.empty()) {
+        return api::respond_to_submission(request, {.proposal_id = result.proposal_id});
+    }
+    return await_redemption(request, result.redemption, Reported::refund);
 }
 
 api::HandlerResult get_redemptions_csv(api::Request& request) {

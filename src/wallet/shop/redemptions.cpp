@@ -3,8 +3,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/audit_log.hpp>
+#include <wallet/payments/approvals.hpp>
 #include <wallet/payments/company.hpp>
 #include <wallet/payments/contract_calls.hpp>
 #include <wallet/payments/events.hpp>
@@ -18,9 +17,6 @@
 
 namespace otento::shop {
 namespace {
-
-/// The kind of a refund's audit event, as it is stored and shown in the API.
-constexpr const char* REFUND_ACTION = "refund";
 
 // The starts of the messages in the user's history, which end with the reward's name.
 constexpr payments::Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
@@ -273,12 +269,10 @@ Outcome<void> check_paid(const Redemption& redemption) {
     return {};
 }
 
-/// Appends a refund to the audit log. It only undoes a burn, so it does not count against the
-/// approval limit.
-Outcome<void> record_refund(const payments::AdminContext& context, const Redemption& redemption,
-                            const Payment& mint, const std::string& reason) {
+Outcome<payments::Action> refund_action(const payments::AdminContext& context,
+                                        const Redemption& redemption, const std::string& reason) {
     TRY(const std::string user, payments::user_label(context.database, redemption.user.id));
-    const payments::Action action{
+    return payments::Action{
         .kind = REFUND_ACTION,
         .user_id = redemption.user.id,
         .amount = redemption.price,
@@ -286,10 +280,32 @@ Outcome<void> record_refund(const payments::AdminContext& context, const Redempt
         .note = reason,
         .description = fmt::format("refund {} {} to {} for the reward \"{}\", \"{}\"",
                                    money::format_amount(redemption.price, context.coin.decimals),
-                                   context.coin.symbol, user, redemption.reward_name, reason)};
-    const payments::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
-    TRY_VOID(payments::record_action(context, {.action = action, .operations = {&operation, 1}}));
+                                   context.coin.symbol, user, redemption.reward_name, reason),
+        .details = {{"redemption", redemption.position.id}}};
+}
+
+Outcome<void> check_refundable(const Redemption& redemption) {
+    TRY_VOID(check_paid(redemption));
+    if (!redemption.user.active) {
+        return Err(Error(payments::USER_NOT_FOUND,
+                         "cannot refund the redemption because its user is disabled; enable "
+                         "the account first"));
+    }
     return {};
+}
+
+/// Creates the mint for a locked redemption, and appends `record` to the audit log.
+Outcome<Payment> start_refund(const payments::AdminContext& context, const Redemption& redemption,
+                              payments::AuditRecord record) {
+    TRY(Payment mint, create_refund(services_of(context), redemption));
+    TRY_VOID(context.database.run(
+        UPDATE_REFUND, {redemption.position.id, mint.id, context.idempotency_key, context.admin.id,
+                        record.action.note}));
+    const payments::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
+    record.operations = {&operation, 1};
+    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(lock_and_settle(services_of(context), redemption.position.id));
+    return mint;
 }
 
 Outcome<Page<Redemption>> settled_page(const Services& services, std::vector<Redemption> all,
@@ -340,8 +356,8 @@ Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
     });
 }
 
-Outcome<Redemption> refund_redemption(const payments::AdminContext& context,
-                                      const RefundOrder& order) {
+Outcome<RefundResult> refund_redemption(const payments::AdminContext& context,
+                                        const RefundOrder& order) {
     const Services services = services_of(context);
     const std::string& id = order.redemption_id;
     const std::string reason(payments::trim_spaces(order.reason));
@@ -350,24 +366,43 @@ Outcome<Redemption> refund_redemption(const payments::AdminContext& context,
     if (reason.empty()) {
         return Err(Error(payments::INVALID_REQUEST, "a refund needs a reason"));
     }
-    return payments::transact_as_admin(context.database, [&]() -> Outcome<Redemption> {
+    return payments::transact_as_admin(context.database, [&]() -> Outcome<RefundResult> {
         TRY(Redemption redemption, lock_and_settle(services, id));
         if (redemption.refund && (redemption.refund->state != Payment::State::failed ||
                                   redemption.refund_key == context.idempotency_key)) {
-            return redemption;
+            return RefundResult{.redemption = std::move(redemption)};
         }
-        TRY_VOID(check_paid(redemption));
-        if (!redemption.user.active) {
-            return Err(Error(payments::USER_NOT_FOUND,
-                             "cannot refund the redemption because its user is disabled; enable "
-                             "the account first"));
+        TRY_VOID(check_refundable(redemption));
+        TRY(const payments::Action action, refund_action(context, redemption, reason));
+        // Until the reward is handed out, a refund only undoes the burn.
+        TRY(const auto clearance, redemption.fulfilled_ms == 0
+                                      ? Outcome<payments::Clearance>(payments::Clearance::free)
+                                      : payments::clear_supply_change(context, action.amount));
+        const std::string proposal_id = derive_id(
+            context.coin, {"refund proposal", id, std::to_string(redemption.refund_attempts)});
+        if (clearance == payments::Clearance::proposal) {
+            TRY(const auto proposed, payments::find_proposal(context.database, proposal_id));
+            if (!proposed) {
+                TRY_VOID(payments::store_proposal(context, proposal_id, action));
+            }
+            return RefundResult{.redemption = std::move(redemption), .proposal_id = proposal_id};
         }
-        TRY(const Payment mint, create_refund(services, redemption));
-        TRY_VOID(context.database.run(
-            UPDATE_REFUND, {id, mint.id, context.idempotency_key, context.admin.id, reason}));
-        TRY_VOID(record_refund(context, redemption, mint, reason));
-        return lock_and_settle(services, id);
+        TRY_VOID(payments::withdraw_proposal(context, proposal_id));
+        TRY_VOID(start_refund(
+            context, redemption,
+            {.action = action, .counts_against_limit = clearance == payments::Clearance::counted}));
+        TRY(redemption, read_redemption(context.database, id));
+        return RefundResult{.redemption = std::move(redemption)};
     });
+}
+
+Outcome<payments::Submission> approve_refund(const payments::AdminContext& context,
+                                             payments::AuditRecord record) {
+    TRY(const Redemption redemption,
+        lock_and_settle(services_of(context), record.action.details["redemption"]));
+    TRY_VOID(check_refundable(redemption));
+    TRY(const Payment mint, start_refund(context, redemption, std::move(record)));
+    return payments::Submission{.payment_ids = {mint.id}};
 }
 
 Outcome<Redemption> settle_redemption(const Services& services, const std::string& id) {

@@ -2,13 +2,16 @@
 // two has one reference, so the contract executes it at most once.
 #pragma once
 
-#include <wallet/payments/admin_context.hpp>
+#include <wallet/payments/audit_log.hpp>
 #include <wallet/shop/redemption_store.hpp>
 
 namespace otento::shop {
 
 /// The category of the payments that burn and refund a reward's price.
 inline constexpr std::string_view REWARD_CATEGORY = "reward";
+
+/// The kind of a refund in the audit log and in proposals.
+inline constexpr const char* REFUND_ACTION = "refund";
 
 /// What a user wants to redeem.
 struct RewardOrder {
@@ -29,10 +32,18 @@ struct RefundOrder {
     std::string redemption_id{};
     std::string reason{};
 };
+struct RefundResult {
+    Redemption redemption{};
+    std::string proposal_id{};  ///< Not empty if the refund waits for a second administrator.
+};
 /// Starts to return the price of a paid redemption, unless that has already begun. After a failure,
-/// a request with another idempotency key tries again.
-[[nodiscard]] Outcome<Redemption> refund_redemption(const payments::AdminContext& context,
-                                                    const RefundOrder& order);
+/// a request with another idempotency key tries again. The refund of a fulfilled redemption counts
+/// against the approval limit.
+[[nodiscard]] Outcome<RefundResult> refund_redemption(const payments::AdminContext& context,
+                                                      const RefundOrder& order);
+/// Carries out the proposal of a refund.
+[[nodiscard]] Outcome<payments::Submission> approve_refund(const payments::AdminContext& context,
+                                                           payments::AuditRecord record);
 
 /// Updates a redemption's stored status, the reward's stock and the events to agree with the
 /// ledger, and returns the result. Writes nothing if they already do.

@@ -7,19 +7,20 @@
 namespace otento::shop {
 namespace {
 
-void write_request(jsonrpc::Writer& out, const CoinRequest& request, unsigned decimals) {
+void write_request(jsonrpc::Writer& out, const CoinRequest& request, const api::Context& context) {
     out.begin_object();
     out.key("id").string(request.position.id);
-    api::write_colleague(out.key("to"), request.recipient);
+    api::write_colleague(out.key("to"), context, request.recipient);
     if (request.payer) {
-        api::write_colleague(out.key("payer"), *request.payer);
+        api::write_colleague(out.key("payer"), context, *request.payer);
     } else {
         out.key("payer").null();
     }
-    out.key("amount").string(money::format_amount(request.terms.amount, decimals));
+    out.key("amount").string(money::format_amount(request.terms.amount, context.coin.decimals));
     out.key("note").string(request.terms.note);
     out.key("reusable").boolean(request.terms.reusable);
     out.key("status").string(to_string(request.status));
+    out.key("reversed").boolean(request.reversed);
     out.key("paying").boolean(request.paying);
     out.key("timesPaid").number(static_cast<uint64_t>(request.times_paid));
     out.key("atMs").number(static_cast<uint64_t>(request.position.created_ms));
@@ -28,7 +29,7 @@ void write_request(jsonrpc::Writer& out, const CoinRequest& request, unsigned de
 
 net::HttpResponse request_response(const api::Context& context, const CoinRequest& request) {
     jsonrpc::Writer out;
-    write_request(out, request, context.coin.decimals);
+    write_request(out, request, context);
     return api::json(out.take());
 }
 
@@ -61,7 +62,7 @@ api::HandlerResult get_requests(api::Request& request) {
         list_requests(services_for(request), request.caller(),
                       role == "payer" ? RequestRole::payer : RequestRole::recipient, query));
     return page_response(page, [&](jsonrpc::Writer& out, const CoinRequest& one) {
-        write_request(out, one, request.context.coin.decimals);
+        write_request(out, one, request.context);
     });
 }
 

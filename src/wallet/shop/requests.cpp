@@ -18,7 +18,8 @@ constexpr std::string_view SELECT_REQUESTS = R"(
            r.times_paid + (SELECT count(*) FROM request_payments l
                            WHERE l.request = r.id AND l.counted = 0
                              AND (SELECT state FROM payments WHERE id = l.payment) = 'done'),
-           (SELECT count(*) FROM lost_transactions WHERE ref = r.reference), r.reference
+           (SELECT count(*) FROM lost_transactions WHERE ref = r.reference), r.reference,
+           (SELECT state FROM reversals WHERE tx = (SELECT tx FROM payments WHERE id = r.payment))
     FROM payment_requests r LEFT JOIN people p ON p.id = r.person
     WHERE {})";
 
@@ -84,6 +85,7 @@ Outcome<CoinRequest> request_of(const Services& services, const sql::Row& row) {
                               .payer_id = text(4),
                               .reusable = number(5) != 0},
                     .paying = latest == Payment::State::sending,
+                    .reversed = text(12) == "done",
                     .times_paid = number(9),
                     .attempts = number(7)};
     for (std::string id = out.terms.payer_id; !id.empty(); id = out.payer->merged_into) {

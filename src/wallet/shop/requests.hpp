@@ -31,7 +31,8 @@ struct CoinRequest {
     std::optional<User> payer{};  ///< The named payer, or the account into which they were merged.
     /// A request whose recipient is disabled counts as canceled.
     RequestStatus status = RequestStatus::open;
-    bool paying = false;  ///< True while a payment of a single-use request is pending.
+    bool paying = false;    ///< True while a payment of a single-use request is pending.
+    bool reversed = false;  ///< True if an administrator has reversed its payment.
     int64_t times_paid = 0;
     int64_t attempts = 0;  ///< The number of payments that were created for a single-use request.
     /// The address that paid a single-use request, if a database restore has lost that payment.

@@ -31,8 +31,9 @@ class ShopTest : public payments::AdminFixture {
         return id;
     }
     Outcome<Redemption> refund(const std::string& id) {
-        return refund_redemption(as(aoi, payments::new_id()),
-                                 {.redemption_id = id, .reason = "Broken"});
+        TRY(RefundResult result, refund_redemption(as(aoi, payments::new_id()),
+                                                   {.redemption_id = id, .reason = "Broken"}));
+        return std::move(result.redemption);
     }
     int64_t stock() { return list_rewards(*database, true, {})->items.front().stock; }
     int64_t event_count() {

@@ -23,7 +23,7 @@ inline constexpr api::Field LIMIT_FIELD{"limit", "The size of the page: 20 by de
 /// Brings the post index up to date with recent changes. Call it before reading posts or totals.
 [[nodiscard]] Outcome<void> catch_up(api::Context& context, sql::Database& database);
 /// Writes a post as a JSON object.
-void write_post(jsonrpc::Writer& out, const Post& post, unsigned decimals);
+void write_post(jsonrpc::Writer& out, const Post& post, const api::Context& context);
 /// Returns the response to an action that has no result.
 [[nodiscard]] net::HttpResponse done_response();
 

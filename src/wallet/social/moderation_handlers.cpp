@@ -42,7 +42,7 @@ api::HandlerResult get_reports(api::Request& request) {
     jsonrpc::Writer out;
     out.begin_object().key("items").begin_array();
     for (const ModeratedPost& item : page.items) {
-        write_post(out.begin_object().key("post"), item.post, request.context.coin.decimals);
+        write_post(out.begin_object().key("post"), item.post, request.context);
         out.key("reports").begin_array();
         for (const Report& report : item.reports) {
             api::write_user(out.begin_object().key("by"), report.reporter);

@@ -166,7 +166,7 @@ HandlerResult get_posts(Request& request) {
     jsonrpc::Writer out;
     out.begin_object().key("items").begin_array();
     for (const Post& post : page.items) {
-        write_post(out, post, request.context.coin.decimals);
+        write_post(out, post, request.context);
     }
     return api::json(out.end_array().key("next").string(page.next).end_object().take());
 }
@@ -175,7 +175,7 @@ HandlerResult get_post(Request& request) {
     TRY_VOID(catch_up(request.context, request.database));
     TRY(const Post post, find_post(request.database, request.caller(), request.value("id")));
     jsonrpc::Writer out;
-    write_post(out, post, request.context.coin.decimals);
+    write_post(out, post, request.context);
     return api::json(out.take());
 }
 
@@ -223,13 +223,14 @@ Outcome<void> catch_up(api::Context& context, sql::Database& database) {
     return {};
 }
 
-void write_post(jsonrpc::Writer& out, const Post& post, unsigned decimals) {
+void write_post(jsonrpc::Writer& out, const Post& post, const api::Context& context) {
+    const unsigned decimals = context.coin.decimals;
     out.begin_object();
     out.key("id").string(post.id);
-    api::write_colleague(out.key("from"), post.author);
+    api::write_colleague(out.key("from"), context, post.author);
     out.key("to").begin_array();
     for (const PostBonus& bonus : post.bonuses) {
-        api::write_colleague(out, bonus.recipient);
+        api::write_colleague(out, context, bonus.recipient);
     }
     out.end_array();
     out.key("amount").string(money::format_amount(post.amount, decimals));

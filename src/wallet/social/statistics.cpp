@@ -82,9 +82,16 @@ Outcome<Recognition> read_recognition(sql::Database& database, const User& perso
     const std::string address = to_hex0x(person.address);
     TRY(const auto received, read_totals(database, RECEIVED_TOTALS, {&address, 1}));
     TRY(const auto given, read_totals(database, GIVER_TOTALS, {&address, 1}));
+    // Any other category is the giver's own text, which no administrator could hide here.
+    TRY(const payments::Company company, payments::read_company(database, {}));
+    Totals by_value = received[0];
+    std::erase_if(by_value, [&](const auto& total) {
+        return !total.first.empty() &&
+               std::ranges::count(company.values, total.first, &payments::CompanyValue::id) == 0;
+    });
     return Recognition{.received = sum_of(received[0]),
                        .given_count = sum_of(given[0]).count,
-                       .values = ranked_values(received[0])};
+                       .values = ranked_values(by_value)};
 }
 
 Outcome<Overview> read_overview(sql::Database& database, int64_t months, uint64_t now_ms) {

@@ -20,6 +20,10 @@ namespace {
 // The SQLSTATE codes unique_violation, duplicate_table and duplicate_object. CREATE TABLE IF NOT
 // EXISTS can fail with any of them when another connection creates the table concurrently.
 constexpr std::array<std::string_view, 3> ALREADY_EXISTS_STATES{"23505", "42P07", "42710"};
+/// The SQLSTATE code read_only_sql_transaction, which a former primary server returns.
+constexpr std::string_view READ_ONLY_STATE = "25006";
+/// The SQLSTATE codes duplicate_prepared_statement and invalid_sql_statement_name.
+constexpr std::array<std::string_view, 2> SHARED_SESSION_STATES{"42P05", "26000"};
 /// The PostgreSQL type OIDs of int8, int2 and int4.
 constexpr std::array<Oid, 3> INTEGER_TYPES{20, 21, 23};
 constexpr Oid TEXT_TYPE = 25;
@@ -113,13 +117,17 @@ class Postgres final : public Database {
         // Suppress notices such as "relation already exists, skipping".
         PQsetNoticeProcessor(connection_, [](void*, const char*) {}, nullptr);
         TRY_VOID(rows_of({PQexec(connection_, SESSION_SETTINGS), PQclear}));
-        return durable_ ? DbResult<void>{} : apply_durability();
+        return {};
     }
 
     DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
         if (text == "BEGIN") {
             TRY_VOID(ensure_connected());
             begin_unsent_ = true;
+            if (!durable_) {
+                // A setting of the session could reach another client of a connection pooler.
+                unsent_.push_back({"SET LOCAL synchronous_commit = off", Executions(1)});
+            }
             return std::vector<Row>{};
         }
         // A savepoint sends all earlier writes, so a rollback covers every write that is unsent.
@@ -182,8 +190,7 @@ class Postgres final : public Database {
 
     DbResult<void> set_durable(bool durable) override {
         durable_ = durable;
-        TRY_VOID(ensure_connected());
-        return apply_durability();
+        return {};
     }
     Dialect dialect() const noexcept override { return Dialect::postgres; }
 
@@ -210,22 +217,15 @@ class Postgres final : public Database {
         return {};
     }
 
-    DbResult<void> apply_durability() {
-        TRY_VOID(rows_of({PQexec(connection_, durable_ ? "RESET synchronous_commit"
-                                                       : "SET synchronous_commit = off"),
-                          PQclear}));
-        return {};
-    }
-
-    /// Reconnects if the server has closed the connection. Never reconnects inside a transaction:
-    /// its earlier statements are lost, so it must fail.
+    /// Reconnects if the server has closed the connection or accepts no writes. Never reconnects
+    /// inside a transaction: its earlier statements are lost, so it must fail.
     DbResult<void> ensure_connected() {
         if (in_transaction()) {
             return {};
         }
         // A server sends nothing on an idle connection unless it is about to close it.
         pollfd socket{.fd = PQsocket(connection_), .events = POLLIN, .revents = 0};
-        if (PQstatus(connection_) == CONNECTION_OK &&
+        if (!is_read_only_ && PQstatus(connection_) == CONNECTION_OK &&
             PQpipelineStatus(connection_) == PQ_PIPELINE_OFF && ::poll(&socket, 1, 0) <= 0) {
             return {};
         }
@@ -234,6 +234,7 @@ class Postgres final : public Database {
 
     DbResult<void> reconnect() {
         prepared_.clear();
+        is_read_only_ = false;
         PQreset(connection_);
         return PQstatus(connection_) == CONNECTION_OK ? configure_session()
                                                       : Err(failure_of(nullptr));
@@ -372,7 +373,7 @@ class Postgres final : public Database {
         return out;
     }
 
-    Failure failure_of(const PGresult* result) const {
+    Failure failure_of(const PGresult* result) {
         if (PQstatus(connection_) != CONNECTION_OK) {
             return {.text =
                         "database error: there is no connection to PostgreSQL; check that the "
@@ -380,13 +381,19 @@ class Postgres final : public Database {
         }
         const char* const code = PQresultErrorField(result, PG_DIAG_SQLSTATE);
         const char* const message = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
+        is_read_only_ = is_read_only_ || (code != nullptr && code == READ_ONLY_STATE);
+        if (code != nullptr && std::ranges::count(SHARED_SESSION_STATES, code) != 0) {
+            return {.text =
+                        "database error: the connection is shared with other clients; set the "
+                        "connection pooler to session mode"};
+        }
         return {.text = fmt::format("database error: {}",
                                     message == nullptr ? PQerrorMessage(connection_) : message),
                 .already_exists =
                     code != nullptr && std::ranges::count(ALREADY_EXISTS_STATES, code) != 0};
     }
 
-    DbResult<std::vector<Row>> rows_of(const PgResult& result) const {
+    DbResult<std::vector<Row>> rows_of(const PgResult& result) {
         const ExecStatusType status = PQresultStatus(result.get());
         if (status != PGRES_TUPLES_OK && status != PGRES_COMMAND_OK) {
             return Err(failure_of(result.get()));
@@ -417,7 +424,8 @@ class Postgres final : public Database {
 
     PGconn* connection_;
     bool durable_ = true;
-    bool begin_unsent_ = false;         ///< True if BEGIN waits for the next statement.
+    bool is_read_only_ = false;  ///< True if the server has rejected a write as a standby does.
+    bool begin_unsent_ = false;  ///< True if BEGIN waits for the next statement.
     std::vector<PipelineStep> unsent_;  ///< The writes that wait for the next statement.
     /// The prepared statements, by their text.
     std::map<std::string, Prepared, std::less<>> prepared_;
@@ -432,10 +440,11 @@ bool is_postgres(std::string_view location) noexcept {
 Result<std::unique_ptr<Database>, std::string> open_postgres(const std::string& url) {
     // libpq waits without limit by default. Parameters in the URL override these, as it is last.
     const char* const keywords[] = {
-        "connect_timeout",  "tcp_user_timeout",          "keepalives_idle", "keepalives_interval",
-        "keepalives_count", "fallback_application_name", "dbname",          nullptr};
-    const char* const values[] = {"5", "20000",         "10",        "5",
-                                  "3", "otento-wallet", url.c_str(), nullptr};
+        "connect_timeout",      "tcp_user_timeout", "keepalives_idle",
+        "keepalives_interval",  "keepalives_count", "fallback_application_name",
+        "target_session_attrs", "dbname",           nullptr};
+    const char* const values[] = {"5",          "20000",     "10",   "5", "3", "otento-wallet",
+                                  "read-write", url.c_str(), nullptr};
     PGconn* const connection = PQconnectdbParams(keywords, values, 1);
     auto out = std::make_unique<Postgres>(connection);
     if (PQstatus(connection) != CONNECTION_OK) {

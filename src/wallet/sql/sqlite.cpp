@@ -137,7 +137,11 @@ class SqliteConnection {
         // SQLite treats "$2" as a name and numbers it by first appearance. "?2" always means the
         // second value.
         std::string numbered(text);
-        std::ranges::replace(numbered, '$', '?');
+        for (size_t i = 0; i + 1 < numbered.size(); ++i) {
+            if (numbered[i] == '$' && numbered[i + 1] >= '1' && numbered[i + 1] <= '9') {
+                numbered[i] = '?';
+            }
+        }
         sqlite3_stmt* statement = nullptr;
         const int code =
             sqlite3_prepare_v3(handle_, numbered.data(), static_cast<int>(numbered.size()),

@@ -29,10 +29,9 @@ Outcome<std::optional<Submission>> charge_approver(const AdminContext& context,
     if (record.proposer_id != payments::TREASURY_ID) {
         return std::optional<Submission>{};
     }
-    TRY(const auto usage,
-        payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
-    if (usage.allows(record.action.amount)) {
-        record.counts_against_limit = usage.limit.has_value();
+    TRY(const auto clearance, payments::clear_supply_change(context, record.action.amount));
+    if (clearance != payments::Clearance::proposal) {
+        record.counts_against_limit = clearance == payments::Clearance::counted;
         return std::optional<Submission>{};
     }
     TRY_VOID(payments::delete_proposal(context.database, record.request_id));

@@ -4,6 +4,7 @@
 #include <wallet/coin/abi.hpp>
 #include <wallet/payments/company.hpp>
 #include <wallet/payments/contract_calls.hpp>
+#include <wallet/payments/user_changes.hpp>
 #include <wallet/treasury/error_codes.hpp>
 #include <wallet/treasury/indirect_actions.hpp>
 
@@ -22,6 +23,7 @@ constexpr uint64_t LEAVER_POLL_MS = 500;
 /// The wait after a failed burn. It doubles with each attempt, up to the maximum.
 constexpr uint64_t LEAVER_RETRY_MS = 1'000;
 constexpr int64_t LEAVER_RETRY_DOUBLINGS_MAX = 12;
+constexpr uint64_t LEAVER_WAIT_MAX_MS = LEAVER_RETRY_MS << LEAVER_RETRY_DOUBLINGS_MAX;
 
 // A time beyond $2 shows that the clock was set back.
 constexpr std::string_view SELECT_DUE_LEAVERS = R"(
@@ -42,11 +44,11 @@ struct Leaver {
     std::string key{};
     int64_t attempts = 0;
     std::string payment_id{};
+    uint64_t left_ms = 0;
 };
 
 std::vector<sql::Value> due_leaver_values(uint64_t now_ms) {
-    const uint64_t wait_max_ms = LEAVER_RETRY_MS << LEAVER_RETRY_DOUBLINGS_MAX;
-    return {static_cast<int64_t>(now_ms), static_cast<int64_t>(now_ms + 2 * wait_max_ms),
+    return {static_cast<int64_t>(now_ms), static_cast<int64_t>(now_ms + 2 * LEAVER_WAIT_MAX_MS),
             LEAVERS_PER_RUN};
 }
 
@@ -124,12 +126,22 @@ Outcome<void> burn_for_leaver(const Services& services, Leaver leaver,
                    : retry_leaver(services, leaver);
 }
 
-Outcome<void> settle_leaver(const Services& services, const Leaver& leaver, bool burns) {
+Outcome<void> settle_leaver(const Services& services, const Leaver& leaver,
+                            const payments::Company& company) {
     sql::Database& database = services.database;
     const AdminContext context = services.as_wallet();
     TRY(const auto user, payments::find_user(database, leaver.user_id));
-    if (!burns || !user || user->active || !user->merged_into.empty()) {
+    if (company.leaver_balance != payments::LeaverBalance::burn || !user || user->active ||
+        !user->merged_into.empty()) {
         return forget_leaver(database, leaver);
+    }
+    const uint64_t grace_ms = company.leaver_grace_days * 86'400'000;
+    const uint64_t absent_ms = services.now_ms - std::min(services.now_ms, leaver.left_ms);
+    TRY(const auto successor, payments::find_conflict(database, user->id));
+    if (leaver.attempts == 0 && (absent_ms < grace_ms || successor)) {
+        return postpone_leaver(
+            services, leaver,
+            successor ? LEAVER_WAIT_MAX_MS : std::min(grace_ms - absent_ms, LEAVER_WAIT_MAX_MS));
     }
     TRY(const auto pending, database.run(SELECT_PAYMENT_OF_LEAVER, {user->id}));
     if (!pending.empty()) {
@@ -147,13 +159,15 @@ Outcome<void> settle_leaver(const Services& services, const Leaver& leaver, bool
     }
     TRY(const payments::Action action, leaver_action(context, leaver, lost.value_or(balance)));
     TRY(const payments::LimitUsage usage, read_highest_usage(services));
-    if (!lost && !usage.allows(balance)) {
+    const auto clearance =
+        lost ? payments::Clearance::free : payments::clear_supply_change(usage, balance);
+    if (clearance == payments::Clearance::proposal) {
         TRY_VOID(payments::store_proposal(context, payments::new_id(), action));
         return forget_leaver(database, leaver);
     }
     return burn_for_leaver(
         services, leaver,
-        {.action = action, .counts_against_limit = !lost && usage.limit.has_value()});
+        {.action = action, .counts_against_limit = clearance == payments::Clearance::counted});
 }
 
 }  // namespace
@@ -181,8 +195,9 @@ Outcome<Progress> settle_leavers(const Services& services) {
                                    {.user_id = row.text(0),
                                     .key = fmt::format("leaver {} {}", row.text(0), row.number(1)),
                                     .attempts = row.number(2),
-                                    .payment_id = row.text(3)},
-                                   company.leaver_balance == payments::LeaverBalance::burn));
+                                    .payment_id = row.text(3),
+                                    .left_ms = static_cast<uint64_t>(row.number(1))},
+                                   company));
         }
         return Progress{.more = std::ssize(rows) == LEAVERS_PER_RUN};
     });

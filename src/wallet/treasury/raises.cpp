@@ -101,7 +101,8 @@ Outcome<std::set<std::string>> count_raises(const Services& services,
         TRY(const payments::LimitUsage usage, read_highest_usage(services));
         sql::Executions held;
         for (const Raise& raise : raises) {
-            if (usage.allows(action.amount)) {
+            if (payments::clear_supply_change(usage, action.amount) !=
+                payments::Clearance::proposal) {
                 settled.push_back({raise.user_id});
             } else {
                 waiting.insert(raise.user_id);
@@ -138,7 +139,9 @@ Outcome<void> update_raise_proposals(const Services& services) {
     TRY(const payments::Action action, raise_action(services.as_wallet(), raises));
     TRY_VOID(services.database.run(
         "UPDATE allowance_raises SET proposal = $1 WHERE wanted <> '' AND proposal = ''", {id}));
-    TRY_VOID(payments::store_proposal(services.as_wallet(), id, action));
+    std::vector<std::string> recipients;
+    std::ranges::transform(raises, std::back_inserter(recipients), &Raise::user_id);
+    TRY_VOID(payments::store_proposal(services.as_wallet(), id, action, recipients));
     return {};
 }
 
@@ -151,7 +154,9 @@ Outcome<Submission> approve_raises(const AdminContext& context, payments::AuditR
                          "none of these users waits for the allowance any more; withdraw the "
                          "proposal"));
     }
+    const uint256 shown = record.action.amount;
     TRY(record.action, raise_action(context, raises));
+    TRY_VOID(payments::check_covered(shown, record.action.amount));
     TRY(const auto proposed, charge_approver(context, record));
     if (proposed) {
         return *proposed;

@@ -24,8 +24,8 @@ void write_party(jsonrpc::Writer& out, const std::optional<User>& user) {
 HandlerResult get_reversal(Request& request) {
     TRY(const Reversal reversal,
         preview_reversal(request.admin_context(), request.value("transaction")));
-    TRY(const auto usage,
-        payments::read_limit_usage(request.database, request.caller().id, payments::now_ms()));
+    TRY(const auto clearance,
+        payments::clear_supply_change(request.admin_context(), reversal.amount));
     jsonrpc::Writer out;
     out.begin_object().key("kind").string(reversal.kind);
     write_party(out.key("from"), reversal.from);
@@ -33,7 +33,8 @@ HandlerResult get_reversal(Request& request) {
     out.key("amount").string(money::format_amount(reversal.amount, request.context.coin.decimals));
     out.key("possible").boolean(!reversal.problem);
     out.key("problem").string(reversal.problem ? reversal.problem->text : "");
-    out.key("needsApproval").boolean(!reversal.problem && !usage.allows(reversal.amount));
+    out.key("needsApproval")
+        .boolean(!reversal.problem && clearance == payments::Clearance::proposal);
     out.key("reversed").boolean(reversal.reversed);
     return api::json(out.end_object().take());
 }

@@ -171,14 +171,17 @@ Outcome<payments::Action> reversal_action(const AdminContext& context,
                                           const std::string& reason) {
     payments::Action out{.kind = REVERSAL_ACTION, .recipients = reversals.size(), .note = reason};
     std::string& hashes = out.details["transactions"];
+    std::vector<std::string> parties;
     for (const Reversal& one : reversals) {
+        parties.insert(parties.end(), {one.from->id, one.to->id});
         out.amount = out.amount + one.amount;
         hashes += (hashes.empty() ? "" : " ") + one.transaction;
     }
     const std::string amount = with_symbol(context.coin, out.amount);
     if (reversals.size() != 1) {
-        out.description = fmt::format("reverse {} payments of {} in total, \"{}\"",
-                                      reversals.size(), amount, reason);
+        const std::string summary = fmt::format("reverse {} payments of {} in total, \"{}\"",
+                                                reversals.size(), amount, reason);
+        TRY(out.description, payments::with_user_labels(context.database, summary, parties));
         return out;
     }
     out.user_id = reversals[0].to->id;
@@ -301,16 +304,17 @@ Outcome<Submission> reverse_transactions(const AdminContext& context,
         }
         TRY(const auto reversals, plan_reversals(context, transactions));
         TRY(const payments::Action action, reversal_action(context, reversals, reason));
-        TRY(const auto usage,
-            payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
-        const bool moves_coins = !std::ranges::all_of(reversals, &Reversal::lost);
-        if (moves_coins && !usage.allows(action.amount)) {
+        TRY(const auto clearance, std::ranges::all_of(reversals, &Reversal::lost)
+                                      ? Outcome<payments::Clearance>(payments::Clearance::free)
+                                      : payments::clear_supply_change(context, action.amount));
+        if (clearance == payments::Clearance::proposal) {
             return payments::store_proposal(context, id, action);
         }
-        return create_reversals(context, reversals,
-                                {.action = action,
-                                 .request_id = id,
-                                 .counts_against_limit = moves_coins && usage.limit.has_value()});
+        return create_reversals(
+            context, reversals,
+            {.action = action,
+             .request_id = id,
+             .counts_against_limit = clearance == payments::Clearance::counted});
     });
 }
 

@@ -17,6 +17,11 @@ constexpr std::string_view UPSERT_OVERRIDE = R"(
     INSERT INTO allowance_overrides(person, department, amount) VALUES ($1, $2, $3)
     ON CONFLICT (person, department) DO UPDATE SET amount = excluded.amount)";
 
+/// Selects the user $1, or else the first users of the department $2, or else of the company.
+constexpr std::string_view SELECT_AFFECTED = R"(
+    SELECT id FROM people WHERE active = 1 AND id <> 'office' AND $1 IN ('', id)
+      AND ($1 <> '' OR $2 IN ('', department)) ORDER BY sort_key LIMIT 200)";
+
 constexpr std::string_view COUNT_DEPARTMENT = R"(
     SELECT count(*) FROM people p WHERE p.department = $1 AND p.active = 1
       AND NOT EXISTS (SELECT 1 FROM allowance_overrides WHERE person = p.id AND department = ''))";
@@ -81,16 +86,23 @@ Outcome<Submission> submit_change(const AdminContext& context, Action action,
                 context.database, id,
                 {.department = detail_of(action, "department"), .user_id = action.user_id}));
         }
-        TRY(const auto usage,
-            payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
-        if (!usage.allows(action.amount)) {
-            return payments::store_proposal(context, id, action);
+        TRY(const auto clearance, payments::clear_supply_change(context, action.amount));
+        if (clearance == payments::Clearance::proposal) {
+            TRY(const auto rows,
+                context.database.run(SELECT_AFFECTED,
+                                     {action.user_id, detail_of(action, "department")}));
+            std::vector<std::string> recipients;
+            for (const sql::Row& row : rows) {
+                recipients.push_back(row.text(0));
+            }
+            return payments::store_proposal(context, id, action, recipients);
         }
         TRY_VOID(apply_change(context, action));
         TRY_VOID(release_covered_raises(context.database, id));
         TRY_VOID(payments::record_action(
-            context,
-            {.action = action, .request_id = id, .counts_against_limit = usage.limit.has_value()}));
+            context, {.action = action,
+                      .request_id = id,
+                      .counts_against_limit = clearance == payments::Clearance::counted}));
         return Submission{};
     });
 }
@@ -175,10 +187,24 @@ Outcome<void> validate_override(const Override& change) {
 
 Outcome<ChangePreview> preview_of(const AdminContext& context, const Action& action,
                                   const uint256& total) {
-    TRY(const auto usage,
-        payments::read_limit_usage(context.database, context.admin.id, payments::now_ms()));
-    return ChangePreview{
-        .users = action.recipients, .total = total, .needs_approval = !usage.allows(action.amount)};
+    TRY(const auto clearance, payments::clear_supply_change(context, action.amount));
+    return ChangePreview{.users = action.recipients,
+                         .total = total,
+                         .needs_approval = clearance == payments::Clearance::proposal};
+}
+
+/// Returns what a proposed change would count against the approval limit now.
+Outcome<uint256> current_total(const AdminContext& context, const Action& proposed) {
+    Override change{.department = detail_of(proposed, "department"), .user_id = proposed.user_id};
+    if (const std::string amount = detail_of(proposed, "amount"); !amount.empty()) {
+        TRY(change.amount, payments::parse_coin_amount(context.coin, amount));
+    }
+    const auto interval = interval_from(detail_of(proposed, "interval"));
+    Action now;
+    TRY_VOID(interval
+                 ? complete_schedule(context, *interval, change.amount.value_or(uint256{}), now)
+                 : complete_override(context, change, now));
+    return now.amount;
 }
 
 }  // namespace
@@ -228,6 +254,9 @@ Outcome<ChangePreview> preview_override(const AdminContext& context, const Overr
 
 Outcome<Submission> approve_schedule_change(const AdminContext& context,
                                             const payments::AuditRecord& record) {
+    TRY_VOID(lock_users_for_raises(context.database));
+    TRY(const uint256 total, current_total(context, record.action));
+    TRY_VOID(payments::check_covered(record.action.amount, total));
     TRY_VOID(apply_change(context, record.action));
     TRY_VOID(release_covered_raises(context.database, record.request_id));
     TRY_VOID(payments::record_action(context, record));

@@ -241,7 +241,10 @@ TEST_F(RaiseTest, an_approved_change_covers_only_the_users_that_it_counted) {
     ASSERT_NE(change_override(as(aoi), {.department = "X", .amount = uint256(200)})->proposal_id,
               "");
     move("id = '" + jo.id + "'", "X");
+    EXPECT_EQ(approve(genki).error().code, payments::PROPOSAL_GROWN);
+    move("id = '" + jo.id + "'", "");
     ASSERT_TRUE(approve(genki));
+    move("id = '" + jo.id + "'", "X");
     renew(1);
     EXPECT_EQ(users_with("200"), 4);
     EXPECT_EQ(count("proposals WHERE amount = '196' AND recipients = 1"), 1);

@@ -1,6 +1,7 @@
 #include <wallet/wallet_service/init.hpp>
 
 #include <common/base/hex.hpp>
+#include <common/jwt/sign.hpp>
 #include <common/text/text_file.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/local_signer.hpp>
@@ -47,6 +48,13 @@ class CoinDeployer {
           node_(options.nodes) {}
 
     Status run() {
+        // Of several instances that initialize one database, only the first master key may be used.
+        const std::string own = to_hex(jwt::hmac_sha256(master_, bytes_of("master key check")));
+        TRY(const std::string first,
+            with_message(payments::init_metadata(database_, payments::FIRST_MASTER_KEY_KEY, own)));
+        if (first != own) {
+            return Err(payments::master_key_mismatch().text);
+        }
         TRY_VOID(with_message(payments::register_user(database_, signer_,
                                                       {.issuer = payments::TREASURY_ID,
                                                        .subject = payments::TREASURY_ID,

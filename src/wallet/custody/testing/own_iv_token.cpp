@@ -1,6 +1,7 @@
 // A PKCS#11 module that, like AWS CloudHSM, generates the IV of an AES-GCM encryption and writes it
 // into the caller's buffer. With the PIN "requires-zeros", it also rejects a buffer that is not
-// zeroed. Its cipher is an XOR with the IV, which is enough to reveal a lost IV.
+// zeroed. Its cipher is an XOR with the IV, which is enough to reveal a lost IV. The second
+// login with the PIN "wrong" locks it.
 #include <p11-kit/pkcs11.h>
 
 #include <algorithm>
@@ -15,6 +16,7 @@ constexpr std::array<CK_BYTE, 12> GENERATED_IV{9, 8, 7, 6, 5, 4, 3, 2, 1, 11, 12
 /// The state of the only session. PKCS#11 functions have no other place to keep it.
 struct Session {
     bool requires_zeros = false;
+    int failed_logins = 0;
     std::span<CK_BYTE> iv{};
 };
 Session& session() {
@@ -69,9 +71,12 @@ CK_FUNCTION_LIST make_functions() {
         return CKR_OK;
     };
     out.C_Login = [](CK_SESSION_HANDLE, CK_USER_TYPE, CK_BYTE* pin, CK_ULONG size) -> CK_RV {
-        session().requires_zeros =
-            std::string_view(reinterpret_cast<const char*>(pin), size) == "requires-zeros";
-        return CKR_OK;
+        const std::string_view given(reinterpret_cast<const char*>(pin), size);
+        session().requires_zeros = given == "requires-zeros";
+        session().failed_logins += given == "wrong" ? 1 : 0;
+        return session().failed_logins > 1 ? CKR_PIN_LOCKED
+               : given == "wrong"          ? CKR_PIN_INCORRECT
+                                           : CKR_OK;
     };
     out.C_FindObjects = [](CK_SESSION_HANDLE, CK_OBJECT_HANDLE* key, CK_ULONG,
                            CK_ULONG* count) -> CK_RV {

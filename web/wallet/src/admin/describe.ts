@@ -28,6 +28,7 @@ const PROPOSAL_KINDS = [
     'schedule',
     'raise',
     'reversal',
+    'refund',
     'leaver',
     'admin',
     'merge',

@@ -32,6 +32,8 @@ export interface CoinProposal extends ActionDetails {
     kind: string;
     total: string;
     description: string;
+    /** The first 200 recipients, if the proposal lists any. */
+    recipients: string[];
     atMs: number;
     mine: boolean;
 }

@@ -46,6 +46,7 @@ export interface Company {
     timeZone: string;
     language: Language;
     leaverBalance: 'keep' | 'burn';
+    leaverGraceDays: number;
     values: { id: string; name: string; nameJa: string }[];
 }
 
@@ -145,6 +146,7 @@ export interface PaymentRequest {
     note: string;
     reusable: boolean;
     status: 'open' | 'paid' | 'canceled';
+    reversed: boolean;
     timesPaid: number;
     atMs: number;
 }

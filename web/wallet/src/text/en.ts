@@ -291,6 +291,7 @@ export const en = {
     'request.notePlaceholder': 'Team lunch',
     'request.open': 'Unpaid',
     'request.paid': 'Paid',
+    'request.reversed': 'Reversed',
     'request.pay': 'Pay {{amount}}',
     'request.payee': 'Pay to {{name}}',
     'request.payer': 'Who should pay? (optional)',

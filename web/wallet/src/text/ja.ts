@@ -292,6 +292,7 @@ export const ja: Japanese<typeof en> = {
     'request.notePlaceholder': '例：ランチ代',
     'request.open': '未払い',
     'request.paid': '支払い済み',
+    'request.reversed': '取り消し済み',
     'request.pay': '{{amount}}を支払う',
     'request.payee': '{{name}}さんへの支払い',
     'request.payer': '支払う人（任意）',

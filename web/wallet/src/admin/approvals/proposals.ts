@@ -24,11 +24,17 @@ export interface Proposal {
     link: string;
 }
 
+const listRecipients = ({ recipients, people }: CoinProposal) =>
+    [...recipients, ...(people > recipients.length ? ['…'] : [])].join(', ');
+
 function ofCoins(one: CoinProposal): Proposal {
     return {
         ...one,
         text: describeAction(one.kind, one) ?? sentence(one.description),
-        facts: [[t('column.total'), one.kind === 'limit' ? '' : coins(one.total)]],
+        facts: [
+            [t('column.total'), one.kind === 'limit' ? '' : coins(one.total)],
+            [t('nav.users'), one.kind === 'grant' ? listRecipients(one) : ''],
+        ],
         routes: '/api/admin',
         // A payroll continues in the background, and its own page shows the progress.
         movesCoins: one.kind !== 'payroll',

@@ -1,6 +1,7 @@
 <!-- @component The redemptions, which an administrator marks as fulfilled or refunds. -->
 <script lang="ts">
     import PackageCheck from '@lucide/svelte/icons/package-check';
+    import { toUnits } from '../../lib/amounts';
     import { coins } from '../../lib/format';
     import { paged } from '../../lib/loading.svelte';
     import type { Redemption } from '../../lib/types';
@@ -19,7 +20,7 @@
     import PlanDialog from '../parts/PlanDialog.svelte';
     import Table from '../parts/Table.svelte';
     import Toolbar from '../parts/Toolbar.svelte';
-    import { ask, type Fact, type Plan } from '../plan.svelte';
+    import { approvalFor, ask, type Fact, type Plan } from '../plan.svelte';
     import { t } from '../text';
 
     type Row = Redemption & { refundFailure: string };
@@ -53,11 +54,11 @@
         body: { id: one.id },
         done: t('fulfill.done'),
     });
-    const planRefund = (one: Row): Plan => ({
+    const planRefund = async (one: Row): Promise<Plan> => ({
         summary: t('refund.summary'),
         facts: [...factsOf(one), [t('field.reason'), reason]],
         warning: one.status === 'fulfilled' ? t('refund.fulfilled') : '',
-        approval: { needed: false },
+        approval: one.status === 'fulfilled' ? await approvalFor(toUnits(one.price)) : { needed: false },
         button: t('refund.button', { amount: coins(one.price) }),
         danger: true,
         path: '/api/admin/redemptions/refund',

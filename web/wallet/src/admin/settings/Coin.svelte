@@ -15,7 +15,7 @@
 
     const changeLeavers = (leaverBalance: Company['leaverBalance']) =>
         ask(t('leavers.title'), () => ({
-            summary: t(`leavers.${leaverBalance}.summary`),
+            summary: t(`leavers.${leaverBalance}.summary`, { days: company.leaverGraceDays }),
             button: t(`leavers.${leaverBalance}.button`),
             danger: leaverBalance === 'burn',
             path: '/api/admin/company',
@@ -40,7 +40,7 @@
 <Card flush>
     <h2 class="visually-hidden">{t('settings.coin')}</h2>
     <ul class="rows">
-        <Setting title={t('leavers.title')} text={t(`leavers.${company.leaverBalance}`)}>
+        <Setting title={t('leavers.title')} text={t(`leavers.${company.leaverBalance}`, { days: company.leaverGraceDays })}>
             <Button small onclick={() => changeLeavers(other)}>{t(`leavers.${other}.button`)}</Button>
         </Setting>
         <Setting title={t(`${control}.title`)} text={t(`${control}.text`)}>

@@ -133,7 +133,7 @@ export const en = {
     'disable.title': 'Disable account',
     'disable.summary': 'This user is logged out at once, and can no longer log in or receive coins.',
     'disable.kept': '{{amount}} stays in the account',
-    'disable.burned': '{{amount}} will be burned',
+    'disable.burned': '{{amount}} will be burned after {{days}} days',
     'disable.approval': 'If the balance exceeds what is left of the approval limit, burning it waits for approval.',
     'disable.done': 'Account disabled',
     'enable.title': 'Enable account',
@@ -371,6 +371,7 @@ export const en = {
     'kind.schedule': 'Allowance schedule',
     'kind.reversal': 'Reversal',
     'kind.raise': 'New or moved users',
+    'kind.refund': 'Refund',
     'kind.leaver': 'Leaver',
     'kind.admin': 'New administrator',
     'kind.merge': 'Merge',
@@ -543,10 +544,10 @@ export const en = {
     'leavers.keep.button': 'Keep leavers’ coins',
     'leavers.keep.summary':
         'From now on, the coins of a user who is disabled stay in their account. Coins that were already burned do not return.',
-    'leavers.burn': 'A user’s coins are burned when their account is disabled.',
+    'leavers.burn': 'A user’s coins are burned {{days}} days after their account is disabled.',
     'leavers.burn.button': 'Burn leavers’ coins',
     'leavers.burn.summary':
-        'From now on, the wallet burns the whole balance of each user who is disabled, here or through SCIM. A burn above the approval limit waits for approval.',
+        'From now on, the wallet burns the whole balance of each user who stays disabled for {{days}} days, here or through SCIM. A burn above the approval limit waits for approval.',
     'pause.title': 'Pause the coin',
     'pause.text': 'In an emergency, stop all payments, thanks, redemptions and payrolls.',
     'pause.button': 'Pause payments',
@@ -569,7 +570,7 @@ export const en = {
     'scim.last': 'Last request',
     'scim.never': 'None yet',
     'scim.groups': 'Groups',
-    'scim.stale': '{{name}} created this token and is no longer an active administrator. Replace the token.',
+    'scim.stale': '{{name}} created this token and is no longer an active administrator, so it cannot give roles. Replace the token.',
     'scim.create': 'Create token',
     'scim.create.summary':
         'A system that has the token can add, change and disable users. Enter it only at your identity provider.',

@@ -125,7 +125,7 @@ export const ja: Japanese<typeof en> = {
     'disable.title': 'アカウントを無効化',
     'disable.summary': 'このメンバーはすぐにログアウトされ、ログインもコインの受け取りもできなくなります。',
     'disable.kept': '{{amount}} はそのまま残ります',
-    'disable.burned': '{{amount}} は回収されます',
+    'disable.burned': '{{amount}} は{{days}}日後に回収されます',
     'disable.approval': '残高が単独承認の上限額の残りを超える場合、回収は承認待ちになります。',
     'disable.done': 'アカウントを無効にしました',
     'enable.title': 'アカウントを有効化',
@@ -350,6 +350,7 @@ export const ja: Japanese<typeof en> = {
     'kind.schedule': '自動付与',
     'kind.reversal': '取り消し',
     'kind.raise': '入社・異動',
+    'kind.refund': '返金',
     'kind.leaver': '退職者の残高',
     'kind.admin': '管理者の追加',
     'kind.merge': 'アカウント統合',
@@ -510,10 +511,10 @@ export const ja: Japanese<typeof en> = {
     'leavers.keep': '無効にしたメンバーのコインは、そのままアカウントに残ります。',
     'leavers.keep.button': '残す設定に変更',
     'leavers.keep.summary': '今後、無効にしたメンバーのコインはアカウントに残ります。回収済みのコインは戻りません。',
-    'leavers.burn': 'メンバーを無効にすると、そのコインは自動で回収されます。',
+    'leavers.burn': 'メンバーを無効にすると、そのコインは{{days}}日後に自動で回収されます。',
     'leavers.burn.button': '回収する設定に変更',
     'leavers.burn.summary':
-        '今後、管理画面またはSCIMで無効になったメンバーの残高を全額回収します。単独承認の上限額を超える回収は、承認待ちになります。',
+        '今後、管理画面またはSCIMで無効になったメンバーの残高を、{{days}}日後に全額回収します。単独承認の上限額を超える回収は、承認待ちになります。',
     'pause.title': 'コインの一時停止',
     'pause.text': '緊急時に、送金、感謝、特典の交換、一括支給をすべて停止します。',
     'pause.button': '一時停止する',
@@ -536,7 +537,7 @@ export const ja: Japanese<typeof en> = {
     'scim.never': 'まだありません',
     'scim.groups': 'グループ',
     'scim.stale':
-        'このトークンを発行した{{name}}さんは、現在は有効な管理者ではありません。トークンを再発行してください。',
+        'このトークンを発行した{{name}}さんは、現在は有効な管理者ではないため、権限を付与できません。トークンを再発行してください。',
     'scim.create': 'トークンを発行',
     'scim.create.summary':
         'このトークンがあれば、メンバーの登録・変更・無効化ができます。IDプロバイダー以外には入力しないでください。',

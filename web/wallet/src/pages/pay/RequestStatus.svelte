@@ -10,6 +10,8 @@
 
 {#if request.reusable && request.status === 'open'}
     <Badge tone="good">{t('request.timesPaid', { count: request.timesPaid })}</Badge>
+{:else if request.reversed}
+    <Badge>{t('request.reversed')}</Badge>
 {:else}
     <Badge tone={TONES[request.status]}>{t(`request.${request.status}`)}</Badge>
 {/if}
