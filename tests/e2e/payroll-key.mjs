@@ -53,6 +53,7 @@ await suite('the payroll key', async () => {
         employee = await logInAs(wallet.url, (await aoi.get('/api/people?find=e7@example.com'))[0]);
         const entries = await employee.get('/api/history');
         assert.deepEqual(entries.map(({ type, amount, message }) => [type, amount, message]), [['mint', '2.00', 'Wages for May']]);
+        assert.equal((await aoi.get(`/api/audit/events?find=${encodeURIComponent(`payroll key to ${total}.00`)}`)).length, 1);
         const [event] = await aoi.get('/api/audit/events?find=May&limit=1');
         assert.deepEqual([event.by, event.outcome], [aoi.name, 'done']);
     });

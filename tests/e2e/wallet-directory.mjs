@@ -78,7 +78,7 @@ await suite("the wallet's directory", async () => {
             { department: 'x'.repeat(201) }, { reading: 'other', picture: Buffer.from('<svg/>').toString('base64') }]) {
             await assert.rejects(emi.post('/api/profile', bad), { status: 400 });
         }
-        assert.deepEqual(await emi.get('/api/profile'), seen);
+        assert.deepEqual(await kaze.get(`/api/profile?person=${emi.id}`), seen);
         await emi.post('/api/profile', { reading: 'もり', picture: '' });
         assert.deepEqual(await search('さくらい'), []);
         assert.equal((await fetch(wallet.url + seen.picture)).status, 404);
@@ -217,7 +217,7 @@ await suite("the wallet's directory", async () => {
     step("the company's setting decides about the balance of a leaver", async () => {
         const leaver = await provision('leaver');
         await fund(leaver, '20.00');
-        await aoi.post('/api/admin/company', { leaverBalance: 'burn' });
+        await aoi.post('/api/admin/company', { leaverBalance: 'burn', leaverGraceDays: 0 });
         await setActive(leaver, false);
         await until('the balance is burned', async () => (await account(leaver)).balance === '0.00');
         await aoi.post('/api/admin/company', { leaverBalance: 'keep' });
@@ -247,10 +247,12 @@ await suite("the wallet's directory", async () => {
         assert.deepEqual(await roles(), ['admin', 'user']);
 
         await wallet.sql(`UPDATE people SET role = 'user' WHERE id = '${aoi.id}'`);
+        await wallet.sql(`UPDATE scim_tokens SET person = '${hal.id}'`);
         assert.equal((await setActive(hal, false)).http, 409);
         assert.equal((await scim('DELETE', `/Users/${hal.id}`)).http, 409);
         await patch(admins, members('replace', ida));
         await wallet.sql(`UPDATE people SET role = 'admin' WHERE id = '${aoi.id}'`);
+        await wallet.sql(`UPDATE scim_tokens SET person = '${aoi.id}'`);
         assert.deepEqual(await roles(), ['admin', 'admin'], 'the successor has not logged in yet');
         await scim('PUT', admins, { displayName: 'coin-admins', members: [{ value: hal.id }, { value: ida.id }] });
         await patch(admins, { op: 'remove', path: `members[value eq "${hal.id}"]` }, members('Remove', ida));

@@ -97,6 +97,7 @@ await suite("the wallet's GraphQL API", async () => {
         await finish(admin.pause);
         await finish(admin.resume);
         await finish(admin.beginPeriod);
+        await assert.rejects(finish(admin.grantAllowances, { people: null, amount: '50' }), /must be an array/);
         await finish(admin.grantAllowances, { people: [ann.id, ben.id, cat.id], amount: '50' });
         const { id } = await finish(ann.pay, { to: ben.id, amount: '1', message: 'Tea' });
         assert.equal((await ben.payment({ id })).message, 'Tea');
@@ -123,10 +124,10 @@ await suite("the wallet's GraphQL API", async () => {
         await admin.createScimToken();
         assert.equal((await admin.scim()).createdBy.id, admin.id);
         await admin.disableScim();
-        assert.equal((await admin.importPeople({ table: 'name,email\nDan,dan@graphql.example' })).created, 1);
-        const [dan] = await admin.allUsers({ find: 'dan@graphql' });
-        const claims = { sub: 'twin', name: 'Dan', email: dan.email, email_verified: false };
+        const claims = { sub: 'twin', name: 'Dan', email: 'dan@graphql.example', email_verified: false };
         const { person: twin } = await graphqlClient(wallet.url, { authorization: provider.token(claims) }).me();
+        assert.equal((await admin.importPeople({ table: 'name,email\nDan,dan@graphql.example' })).created, 1);
+        const dan = (await admin.allUsers({ find: 'dan@graphql' })).find(({ id }) => id !== twin.id);
         assert.ok((await admin.duplicates()).some(({ email }) => email === dan.email));
         const { id } = await admin.mergeUsers({ duplicate: twin.id, into: dan.id });
         assert.equal((await approver.userChanges())[0].into.id, dan.id);

@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import { MailServer, makeCertificate } from './integrations/mail.mjs';
 import { BOT_TOKEN, Slack } from './integrations/slack.mjs';
 import { Receiver } from './integrations/webhooks.mjs';
@@ -209,6 +211,17 @@ function testFailures() {
         assert.match(await admin.get('/api/metrics'), /^otento_wallet_failed_messages 1$/m);
     });
 
+    step('a rejected sender loses no email, and a rejected event holds up no other', async () => {
+        mail.rejectedSenders = 1;
+        receiver.reply = ({ body }) => (body.includes('unwanted') ? 400 : 204);
+        for (let i = 0; i < 8; i++) await give([ben], 'unwanted', { amount: '0.01' });
+        await give([ben], 'wanted too', { amount: '0.01' });
+        await until('the later event arrives', () => hooked('wanted too').length === 1);
+        await until('all email arrives', () => mailed('unwanted').length === 8);
+        receiver.reply = () => 204;
+        await drained();
+    });
+
     step('hanging servers delay no other channel, and a post that is hidden meanwhile is not sent', async () => {
         let release;
         const released = new Promise((resolve) => { release = resolve; });
@@ -326,6 +339,26 @@ function testConnections() {
             assert.match((await testEmail()).failure, failure);
         }
         assert.deepEqual([implicit.accepted[0].secure, plain.accepted[0].secure], [true, false]);
+    });
+
+    step("mail logs in with a token from the client credentials grant, as Microsoft 365 documents it", async () => {
+        const server = await MailServer.start(certificate, { authMethods: ['XOAUTH2'] });
+        const forms = [];
+        const tokens = createServer(async (request, response) => {
+            forms.push(Object.fromEntries(new URLSearchParams(await readText(request))));
+            const known = forms.at(-1).client_id === 'wallet app';
+            response.writeHead(known ? 200 : 400).end(JSON.stringify(known
+                ? { token_type: 'Bearer', expires_in: 3599, access_token: 'mail token' } : { error: 'invalid_client' }));
+        });
+        await once(tokens.listen(0, '127.0.0.1'), 'listening');
+        servers.push(server, tokens);
+        const oauth = { 'smtp-url': server.url, 'smtp-token-url': `http://127.0.0.1:${tokens.address().port}/token` };
+        await restart({ ...oauth, 'smtp-client': 'another' });
+        assert.match((await testEmail()).failure, /cannot get a token/);
+        await restart({ ...oauth, 'smtp-client': 'wallet app' });
+        assert.deepEqual([(await testEmail()).failure, server.accepted.at(-1).user], ['', 'wallet']);
+        assert.deepEqual(forms.at(-1), { grant_type: 'client_credentials', client_id: 'wallet app', client_secret: 'mail password',
+            scope: 'https://outlook.office365.com/.default' });
     });
 
     step('without its flag, a webhook does not connect to a loopback address', async () => {

@@ -86,7 +86,7 @@ await suite("the wallet's recovery", async () => {
         ['Aoi', 'Chidori', 'Daichi', 'Emi', 'Fuyu', 'Genki', 'Hikari'].map((name) => wallet.person(name)));
     const importJo = async () => {
         await admin.post('/api/admin/import', { table: 'name,email\nJo Newcomer,jo@example.com' });
-        return (await admin.get('/api/users?find=Newcomer'))[0];
+        return (await admin.get('/api/admin/users?find=Newcomer'))[0];
     };
     const restart = async (flags) => {
         await wallet.stop();

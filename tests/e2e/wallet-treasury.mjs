@@ -252,7 +252,7 @@ function testApprovals() {
     });
 
     step("leavers' coins are burned within every administrator's limit, and above it only by two", async () => {
-        await aoi.post('/api/admin/company', { leaverBalance: 'burn' });
+        await aoi.post('/api/admin/company', { leaverBalance: 'burn', leaverGraceDays: 0 });
         await setActive(hikari, false);
         await until('the balance is burned', async () => (await balances(hikari))[0] === 0);
         assert.deepEqual(await Promise.all([aoi, genki].map(async (admin) => (await admin.get('/api/admin/usage')).used)), ['1000.00', '1000.00']);

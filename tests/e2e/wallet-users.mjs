@@ -105,7 +105,7 @@ await suite("the wallet's users", async () => {
         const impostor = await logIn(CLAIMS.cognito('cat@example.com', false));
         const payroll = () => gina.post('/api/admin/payroll', { table: 'email,amount\ncat@example.com,500' });
         assert.equal((await payroll()).status, 400);
-        const table = 'name,email\nAnn Aster,Ann@Example.com\nBen Birch,ben@example.com\nCat Cedar,cat@example.com';
+        const table = 'name,email\nAnn Aster,Ann@Example.com\n<!channel> Ben,ben@example.com\nCat Cedar,cat@example.com';
         assert.equal((await gina.post('/api/admin/import', { table })).status, 200);
         assert.equal((await payroll()).status, 200);
         const cat = await logIn(CLAIMS.cognito('CAT@example.com', true));

@@ -21,13 +21,16 @@ export class MailServer {
     attempts = [];  // The same, including the messages that were then rejected.
     /** Returns or resolves to the reply code for a message, or to nothing to accept it. */
     reply = () => {};
+    rejectedSenders = 0;  // The number of MAIL commands that the server has yet to reject.
 
     /** `options` are those of the package smtp-server. */
     static async start({ key, cert }, options = {}) {
         const mail = new MailServer();
         mail.server = new SMTPServer({ key, cert, disableReverseLookup: true, closeTimeout: 1, ...options,
-            onAuth: ({ username, password }, _, done) =>
-                (password === 'mail password' ? done(null, { user: username }) : done(new Error('wrong password'))),
+            onAuth: ({ username, password, accessToken }, _, done) =>
+                (password === 'mail password' || accessToken === 'mail token' ? done(null, { user: username }) : done(new Error('wrong password'))),
+            onMailFrom: (_address, _session, done) =>
+                done(mail.rejectedSenders-- > 0 ? Object.assign(new Error('over quota'), { responseCode: 550 }) : null),
             onRcptTo: ({ address }, _, done) => {
                 if (!address.startsWith('gone@')) return done();
                 mail.attempts.push({ recipient: address });

@@ -18,14 +18,16 @@ export const GROUP_OVERAGE = { _claim_names: { groups: 'src1' },
 export class Provider {
     waiting = 0;  // The number of token requests that wait for `gate`.
     gate = Promise.resolve();
+    onlyInUserInfo = [];  // The claims that ID tokens leave out.
+    basic;  // If it is set, the token endpoint requires these HTTP Basic credentials.
     #keys = generateKeyPairSync('ed25519');
     #codes = new Map();
 
     static async start() {
         const provider = new Provider();
         provider.server = createServer(async (request, response) => {
-            response.setHeader('content-type', 'application/json');
-            response.end(JSON.stringify(await provider.#respond(request)));
+            const body = await provider.#respond(request);
+            response.writeHead(body.error ? 401 : 200, { 'content-type': 'application/json' }).end(JSON.stringify(body));
         });
         await new Promise((done) => { provider.server.listen(0, '127.0.0.1', done); });
         provider.url = `http://127.0.0.1:${provider.server.address().port}`;
@@ -34,15 +36,18 @@ export class Provider {
 
     async #respond(request) {
         if (request.url === '/keys') return { keys: [this.#keys.publicKey.export({ format: 'jwk' })] };
+        if (request.url === '/userinfo') return this.#codes.get(request.headers.authorization.slice('Bearer '.length));
         if (request.url !== '/token') {
             return { issuer: this.url, authorization_endpoint: `${this.url}/authorize`,
-                token_endpoint: `${this.url}/token`, jwks_uri: `${this.url}/keys` };
+                token_endpoint: `${this.url}/token`, jwks_uri: `${this.url}/keys`, userinfo_endpoint: `${this.url}/userinfo` };
         }
+        if (this.basic && request.headers.authorization !== `Basic ${btoa(this.basic)}`) return { error: 'invalid_client' };
         const code = new URLSearchParams(await text(request)).get('code');
         this.waiting++;
         await this.gate;
         this.waiting--;
-        return { token_type: 'Bearer', access_token: code, id_token: this.token(this.#codes.get(code)) };
+        const claims = Object.entries(this.#codes.get(code)).filter(([name]) => !this.onlyInUserInfo.includes(name));
+        return { token_type: 'Bearer', access_token: code, id_token: this.token(Object.fromEntries(claims)) };
     }
 
     /** Returns a signed token for the client "wallet". */

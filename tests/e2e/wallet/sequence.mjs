@@ -72,7 +72,7 @@ export class Sequence {
         this.initialPeriod = Number(await this.read('period'));
         for (const { id } of [...this.members, ...this.employees]) this.addUser(id);
         model.scheduled.set(this.members[0].id, ALLOWANCE / 2);
-        await admin.post('/api/admin/company', { leaverBalance: 'burn' });
+        await admin.post('/api/admin/company', { leaverBalance: 'burn', leaverGraceDays: 0 });
         await admin.post('/api/admin/allowance-overrides', { user: this.members[0].id, amount: String(ALLOWANCE / 2) });
         await admin.post('/api/admin/allowance-schedule', { interval: 'monthly', amount: String(ALLOWANCE) });
         model.runJobs();

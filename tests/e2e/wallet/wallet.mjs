@@ -72,6 +72,16 @@ export async function logInAs(url, user) {
     return person;
 }
 
+/** Logs in at an identity provider, and returns the session, or null if the wallet rejects the login. */
+export async function logInWith(provider, url, claims) {
+    const callback = await provider.logIn(url, claims);
+    if (callback.status === 403) return null;
+    check(callback.status === 302, `the login succeeds: ${await callback.text()}`);
+    const person = new Person(url, {}, /otento_session=\w+/.exec(callback.headers.get('set-cookie'))[0]);
+    const me = await person.get('/api/me');
+    return Object.assign(person, { id: me.person.id, name: me.person.name, role: me.person.role, csrf: me.csrf });
+}
+
 /** A PostgreSQL server in a folder. PostgreSQL does not run as root, so root starts it as the user postgres. */
 export class Postgres {
     static async start(folder, port) {
