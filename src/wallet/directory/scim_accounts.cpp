@@ -37,6 +37,9 @@ constexpr std::string_view SELECT_LEAVERS[] = {
        UNION SELECT person FROM scim_users WHERE external_id = $1 AND active = 0 LIMIT 10)",
     "SELECT person FROM scim_deleted_users WHERE name_key = $1 LIMIT 10"};
 
+/// The value of `rehired` while it is unknown whether the same person has returned.
+constexpr int64_t UNPROVEN_REHIRE = 2;
+
 /// The first UTF-8 byte of kana, kanji and hangul is at least this.
 constexpr uint8_t FIRST_CJK_LEAD_BYTE = 0xe3;
 
@@ -60,6 +63,12 @@ std::string name_of(const Resource& user) {
         }
     }
     return {};
+}
+
+/// Compares the SCIM user's name with the one that HR has given an account.
+Comparison compare_names(const User& account, const Resource& user) {
+    return compare_known(account.named_by_hr ? payments::search_form(account.name) : "",
+                         payments::search_form(name_of(user)));
 }
 
 /// Returns true if an account with the address `email` belongs to the SCIM user.
@@ -92,8 +101,8 @@ ScimResult<AccountMatch> judge(const ScimContext& context, User account, std::st
     TRY(const auto rows, context.database.run(SELECT_EMPLOYMENT, {account.id}));
     const sql::Row& row = rows[0];
     const bool is_provisioned = row.number(2) != 0;
-    evidence.owner_left =
-        row.number(1) != 0 || (!account.active && !is_provisioned && row.number(3) != 0);
+    evidence.owner_left = row.number(1) == UNPROVEN_REHIRE ||
+                          (!account.active && !is_provisioned && row.number(3) != 0);
     evidence.employee_number = compare_known(row.text(0), number);
     TRY(evidence, payments::with_account_use(context.database, account, evidence));
     // A second SCIM user for a provisioned account is rejected, whoever it describes.
@@ -116,8 +125,10 @@ ScimResult<std::vector<AccountMatch>> match_by_address(const ScimContext& contex
         for (EmailHolder& holder : holders) {
             TRY(const bool has_address, is_own_account(context, holder, email, user));
             if (has_address) {
-                TRY(out.emplace_back(), judge(context, std::move(holder.user),
-                                              user.text("employeeNumber"), {.same_address = true}));
+                const Evidence evidence{.name = compare_names(holder.user, user),
+                                        .same_address = true};
+                TRY(out.emplace_back(),
+                    judge(context, std::move(holder.user), user.text("employeeNumber"), evidence));
             }
         }
     }
@@ -140,8 +151,7 @@ ScimResult<void> match_leavers(const ScimContext& context, const Resource& user,
             TRY(User account, find_profile(context.database, row.text(0)));
             if (!account.active) {
                 Evidence evidence = keys[i].second;
-                evidence.name = compare_known(payments::search_form(account.name),
-                                              payments::search_form(name_of(user)));
+                evidence.name = compare_names(account, user);
                 TRY(out.emplace_back(),
                     judge(context, std::move(account), user.text("employeeNumber"), evidence));
             }

@@ -30,7 +30,8 @@ Match match_person(const Evidence& evidence) noexcept {
                                                                               : other_person;
     }
     if (!is_used) {
-        return same_person;
+        // A successor gets their own key, which a database restore then gives them again.
+        return evidence.owner_left && evidence.name == different ? other_person : same_person;
     }
     if (evidence.identity == different) {
         return conflict;

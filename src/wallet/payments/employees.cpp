@@ -43,16 +43,21 @@ std::vector<std::string> emails_of(std::span<const ImportStep> steps) {
 /// one.
 const EmailHolder* trusted_holder(const std::vector<EmailHolder>& holders,
                                   const Employee& employee) {
-    if (holders.empty() || holders[0].state == EmailState::unverified) {
-        return nullptr;
+    for (const EmailHolder& holder : holders) {
+        if (holder.state == EmailState::unverified || holder.state != holders[0].state) {
+            break;
+        }
+        // A file may still list a leaver, and never enables one. Only another name shows that the
+        // line may describe a successor.
+        const bool is_renamed = search_form(holder.user.name) != search_form(employee.name);
+        const Evidence evidence{.same_address = true,
+                                .owner_left = !holder.user.active && is_renamed,
+                                .has_value = true};
+        if (match_person(evidence) == Match::same_person) {
+            return &holder;
+        }
     }
-    // A file may still list a leaver, and never enables one. Only another name shows that the line
-    // may describe a successor.
-    const User& user = holders[0].user;
-    const bool is_renamed = search_form(user.name) != search_form(employee.name);
-    const Match match = match_person(
-        {.same_address = true, .owner_left = !user.active && is_renamed, .has_value = true});
-    return match == Match::same_person ? &holders[0] : nullptr;
+    return nullptr;
 }
 
 /// Returns the user with the employee's details, or nothing if they change nothing.
