@@ -41,7 +41,7 @@ export class Provider {
             return { issuer: this.url, authorization_endpoint: `${this.url}/authorize`,
                 token_endpoint: `${this.url}/token`, jwks_uri: `${this.url}/keys`, userinfo_endpoint: `${this.url}/userinfo` };
         }
-        if (this.basic && request.headers.authorization !== `Basic ${btoa(this.basic)}`) return { error: 'invalid_client' };
+        if (this.basic && request.headers.authorization !== `Basic ${Buffer.from(this.basic).toString('base64')}`) return { error: 'invalid_client' };
         const code = new URLSearchParams(await text(request)).get('code');
         this.waiting++;
         await this.gate;

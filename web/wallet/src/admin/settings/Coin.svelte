@@ -40,7 +40,10 @@
 <Card flush>
     <h2 class="visually-hidden">{t('settings.coin')}</h2>
     <ul class="rows">
-        <Setting title={t('leavers.title')} text={t(`leavers.${company.leaverBalance}`, { days: company.leaverGraceDays })}>
+        <Setting
+            title={t('leavers.title')}
+            text={t(`leavers.${company.leaverBalance}`, { days: company.leaverGraceDays })}
+        >
             <Button small onclick={() => changeLeavers(other)}>{t(`leavers.${other}.button`)}</Button>
         </Setting>
         <Setting title={t(`${control}.title`)} text={t(`${control}.text`)}>

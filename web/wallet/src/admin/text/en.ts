@@ -570,7 +570,8 @@ export const en = {
     'scim.last': 'Last request',
     'scim.never': 'None yet',
     'scim.groups': 'Groups',
-    'scim.stale': '{{name}} created this token and is no longer an active administrator, so it cannot give roles. Replace the token.',
+    'scim.stale':
+        '{{name}} created this token and is no longer an active administrator, so it cannot give roles. Replace the token.',
     'scim.create': 'Create token',
     'scim.create.summary':
         'A system that has the token can add, change and disable users. Enter it only at your identity provider.',

@@ -71,7 +71,13 @@ export async function planDisable(id: string): Promise<Plan> {
         summary: t('disable.summary'),
         facts: [
             [t('column.user'), user],
-            [t('user.balance'), t(isBurned ? 'disable.burned' : 'disable.kept', { amount: coins(user.balance), days: wallet.company?.leaverGraceDays ?? 0 })],
+            [
+                t('user.balance'),
+                t(isBurned ? 'disable.burned' : 'disable.kept', {
+                    amount: coins(user.balance),
+                    days: wallet.company?.leaverGraceDays ?? 0,
+                }),
+            ],
         ],
         warning: user.id === wallet.me?.person.id ? t('user.self') : '',
         approval: { needed: false, reason: isBurned && (await getUsage()).limit ? t('disable.approval') : '' },
