@@ -183,7 +183,7 @@ await suite("the wallet's AWS deployment on an emulator", async () => {
         await office.ask('mutation($table: String!) { importPeople(table: $table) { people } }',
             { table: 'name,email\nDaichi,daichi@example.com\nEmi,emi@example.com' });
         const colleagues = (await chidori.ask('{ people { name } }')).people.map(({ name }) => name).sort().join(' ');
-        check(colleagues === 'Emi aoi daichi', `the import adds only new users: ${colleagues}`);
+        check(colleagues === 'Daichi Emi aoi', `the import adds only new users, and its names replace those of a login: ${colleagues}`);
     });
 
     step('a payroll is previewed and paid, and a new administrator needs approval', async () => {
