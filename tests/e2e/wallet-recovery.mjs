@@ -239,6 +239,16 @@ await suite("the wallet's recovery", async () => {
             silent.close();
             check(/cannot connect to PostgreSQL.*timeout expired/.test(stderr), stderr);
         });
+
+        step('a wallet that gets too few connections to PostgreSQL says so, and never listens', async () => {
+            await wallet.sql('CREATE ROLE limited LOGIN CONNECTION LIMIT 2 IN ROLE wallet');
+            const [port] = await freePorts(1);
+            const { stdout, stderr } = await run(wallet.program, ['serve', '--demo', '--dir', wallet.dir + '/wallet',
+                '--nodes', wallet.balancer, '--listen', `127.0.0.1:${port}`,
+                '--database', wallet.database.url.replace('wallet@', 'limited@')], { env: wallet.env, timeout: 120_000 });
+            check(/^error: cannot connect to PostgreSQL.*too many connections/m.test(stderr), stderr);
+            check(!`${stdout}${stderr}`.includes('listening'), 'the wallet has not announced that it listens');
+        });
     }
 
     step('1,100 open pages lock no user out, even with the usual limit of 1,024 open files', async () => {

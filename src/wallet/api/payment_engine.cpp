@@ -18,28 +18,20 @@ class PaymentEngine {
   public:
     explicit PaymentEngine(Context& context) : context_(context) {}
 
-    sql::DbResult<void> run(const std::function<bool()>& stop_requested,
-                            const std::function<void(std::string_view)>& log) {
-        TRY(const auto for_indexer, context_.database_pool.acquire());
-        TRY(const auto for_sender, context_.database_pool.acquire());
-        TRY(const auto for_responses, context_.database_pool.acquire());
-        // Everything that the indexer writes can be read from the ledger again.
-        TRY_VOID(for_indexer->set_durable(false));
-        {
-            const std::jthread indexer([&] { run_indexer(*for_indexer); });
-            const std::jthread sender([&] { run_sender(*for_sender); });
-            const std::jthread intake([&] { run_intake(); });
-            const std::jthread jobs([&] {
-                run_jobs(context_, background_jobs(),
-                         [&](std::string_view line) { queue_log(std::string(line)); });
-            });
-            run_responses(*for_responses, stop_requested, log);
-            stopping_ = true;
-            context_.stop_jobs();
-            context_.outbox.to_sender.close();
-            context_.outbox.to_indexer.close();
-        }
-        return for_indexer->set_durable(true);
+    void run(const EngineConnections& connections, const std::function<bool()>& stop_requested,
+             const std::function<void(std::string_view)>& log) {
+        const std::jthread indexer([&] { run_indexer(*connections.indexer); });
+        const std::jthread sender([&] { run_sender(*connections.sender); });
+        const std::jthread intake([&] { run_intake(); });
+        const std::jthread jobs([&] {
+            run_jobs(context_, background_jobs(),
+                     [&](std::string_view line) { queue_log(std::string(line)); });
+        });
+        run_responses(*connections.responses, stop_requested, log);
+        stopping_ = true;
+        context_.stop_jobs();
+        context_.outbox.to_sender.close();
+        context_.outbox.to_indexer.close();
     }
 
   private:
@@ -143,11 +135,25 @@ class PaymentEngine {
 
 }  // namespace
 
-void run_payment_engine(Context& context, const std::function<bool()>& stop_requested,
+sql::DbResult<EngineConnections> EngineConnections::open(sql::Pool& pool) {
+    TRY(auto indexer, pool.acquire());
+    TRY(auto sender, pool.acquire());
+    TRY(auto responses, pool.acquire());
+    return EngineConnections{std::move(indexer), std::move(sender), std::move(responses)};
+}
+
+void run_payment_engine(Context& context, const EngineConnections& connections,
+                        const std::function<bool()>& stop_requested,
                         const std::function<void(std::string_view)>& log) {
-    if (const auto ran = PaymentEngine(context).run(stop_requested, log); !ran) {
-        log(ran.error().text);
-    }
+    // Everything that the indexer writes can be read from the ledger again.
+    const auto set_durable = [&](bool durable) {
+        if (const auto set = connections.indexer->set_durable(durable); !set) {
+            log(set.error().text);
+        }
+    };
+    set_durable(false);
+    PaymentEngine(context).run(connections, stop_requested, log);
+    set_durable(true);
 }
 
 }  // namespace otento::api

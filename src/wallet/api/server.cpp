@@ -44,6 +44,12 @@ class HttpWalletServer final : public Server {
     }
 
     Result<void, std::string> listen(const std::string& host, uint16_t port) {
+        // A wallet that has responded to a request must not exit for lack of these connections.
+        auto opened = EngineConnections::open(context_.database_pool);
+        if (!opened) {
+            return Err(opened.error().text);
+        }
+        engine_connections_.emplace(*std::move(opened));
         const size_t connections = connections_allowed();
         // A quarter of the connections remains for requests, however many pages are open.
         context_.live.set_capacity(connections / 4 * 3);
@@ -66,7 +72,7 @@ class HttpWalletServer final : public Server {
 
     void run(const std::function<bool()>& stop_requested,
              const std::function<void(std::string_view)>& log) override {
-        run_payment_engine(context_, stop_requested, log);
+        run_payment_engine(context_, *engine_connections_, stop_requested, log);
     }
 
   private:
@@ -95,6 +101,7 @@ class HttpWalletServer final : public Server {
     }
 
     Context context_;
+    std::optional<EngineConnections> engine_connections_;
     std::unique_ptr<net::HttpServer> server_;
 };
 
