@@ -309,7 +309,7 @@ TEST_F(ApiTest, counts_every_rejection_of_a_flood) {
         send({.token = "guessed"}, "/api/users");
     }
     ASSERT_TRUE(flush_rejections(*context, *database));
-    EXPECT_EQ(database->run("SELECT sum(count) FROM incidents")->at(0).number(0), 50);
+    EXPECT_EQ(database->run("SELECT sum(count) FROM incidents")->at(0).number(), 50);
 }
 
 TEST_F(ApiTest, rejects_a_user_who_exceeds_the_rate_limit) {

@@ -174,10 +174,10 @@ sql::DbResult<std::optional<std::string>> DailyLimits::try_charge(
     uint256 added;
     for (size_t i = 0; i < charges.size(); ++i) {
         const uint256 before =
-            earlier[i].empty() ? uint256{} : stored_amount(earlier[i][0].text(0));
+            earlier[i].empty() ? uint256{} : earlier[i][0].amount("amount");
         const uint256 after = std::max(before, charges[i].amount);
         added = saturating_sum(added, after - before);
-        std::string candidates = earlier[i].empty() ? "" : earlier[i][0].text(1);
+        std::string candidates = earlier[i].empty() ? "" : earlier[i][0].text("candidates");
         if (const std::string hash = to_hex(charges[i].transaction); !candidates.contains(hash)) {
             candidates += fmt::format("{}={} ", hash, charges[i].amount.to_decimal());
         }
@@ -207,14 +207,14 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
     std::vector<coin::SentTransaction> sent;
     std::vector<Candidate> candidates;
     for (size_t i = 0; i < rows.size(); ++i) {
-        const std::string list = rows[i].text(4);
+        const std::string list = rows[i].text("candidates");
         for (size_t at = 0, end = 0; (end = list.find(' ', at)) != std::string::npos;
              at = end + 1) {
             const std::string_view item = std::string_view(list).substr(at, end - at);
             sent.push_back(
-                {.sender = fixed_from_hex<20>(rows[i].text(0)).value_or(Address{}),
+                {.sender = rows[i].address("sender"),
                  .hash = fixed_from_hex<32>(item.substr(0, item.find('='))).value_or(Hash{}),
-                 .nonce = static_cast<uint64_t>(rows[i].number(1))});
+                 .nonce = rows[i].natural("nonce")});
             candidates.push_back(
                 {.row = i, .amount = stored_amount(item.substr(item.find('=') + 1))});
         }
@@ -229,7 +229,7 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
         const size_t row = candidates[i].row;
         const coin::TransactionState& state = (*states)[i];
         decided[row] =
-            decided[row] && state.next_nonce > static_cast<uint64_t>(rows[row].number(1));
+            decided[row] && state.next_nonce > rows[row].natural("nonce");
         if (state.receipt && state.receipt->succeeded) {
             moved[row] = candidates[i].amount;
         }
@@ -237,11 +237,11 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
     sql::Executions closed;
     std::map<std::string, uint256> freed;
     for (size_t i = 0; i < rows.size(); ++i) {
-        const uint256 charged = stored_amount(rows[i].text(3));
+        const uint256 charged = rows[i].amount("amount");
         if (decided[i]) {
             const uint256 kept = std::min(moved[i], charged);
-            closed.push_back({day_, rows[i].text(0), rows[i].number(1), kept.to_decimal()});
-            for (const auto& [name, limit] : limits_of(policy_, rows[i].text(2))) {
+            closed.push_back({day_, rows[i].text("sender"), rows[i].number("nonce"), kept.to_decimal()});
+            for (const auto& [name, limit] : limits_of(policy_, rows[i].text("owner"))) {
                 freed[name] = saturating_sum(freed[name], charged - kept);
             }
         }
@@ -260,7 +260,7 @@ sql::DbResult<uint256> DailyLimits::read_total(const std::string& name) {
     TRY(const auto rows,
         database_->run("SELECT amount FROM signer_totals WHERE day = $1 AND owner = $2",
                        {day_, name}));
-    return rows.empty() ? uint256{} : stored_amount(rows[0].text(0));
+    return rows.empty() ? uint256{} : rows[0].amount();
 }
 
 sql::DbResult<void> DailyLimits::write_total(const std::string& name, const uint256& amount) {

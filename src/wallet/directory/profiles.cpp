@@ -17,7 +17,7 @@ using payments::User;
 constexpr int64_t DEPARTMENT_BATCH = 1'000;
 
 constexpr std::string_view SELECT_DEPARTMENTS = R"(
-    SELECT department, count(*) FROM people WHERE department > $1 AND active = 1
+    SELECT department, count(*) AS users FROM people WHERE department > $1 AND active = 1
     GROUP BY department ORDER BY department LIMIT $2)";
 
 Outcome<void> check_department_change(sql::Database& database, const User& user,
@@ -59,7 +59,7 @@ Outcome<void> change_picture(sql::Database& database, const std::string& user_id
     TRY(const auto rows,
         database.run(database.locking("SELECT picture FROM people WHERE id = $1"), {user_id}));
     TRY(const std::string hash,
-        payments::replace_image(database, "user " + user_id, rows[0].text(0), base64));
+        payments::replace_image(database, "user " + user_id, rows[0].text(), base64));
     TRY_VOID(database.run("UPDATE people SET picture = $2 WHERE id = $1", {user_id, hash}));
     return {};
 }
@@ -119,9 +119,9 @@ Outcome<std::vector<Department>> list_departments(sql::Database& database,
     for (std::string after = query.after;;) {
         TRY(const auto rows, database.run(SELECT_DEPARTMENTS, {after, batch}));
         for (const sql::Row& row : rows) {
-            after = row.text(0);
+            after = row.text("department");
             if (out.size() < query.limit && payments::search_form(after).contains(form)) {
-                out.push_back({.name = after, .users = static_cast<uint64_t>(row.number(1))});
+                out.push_back({.name = after, .users = row.natural("users")});
             }
         }
         if (out.size() == query.limit || std::ssize(rows) < batch) {

@@ -25,7 +25,7 @@ constexpr std::string_view SELECT_GROUPS_OF_MEMBER = R"(
 Role role_of_groups(const ScimContext& context, const std::vector<sql::Row>& rows) {
     Role out = Role::user;
     for (const sql::Row& row : rows) {
-        const payments::GroupKeys keys{row.text(0), row.text(1), row.text(2)};
+        const payments::GroupKeys keys{row.text("name_key"), row.text("first_name_key"), row.text("external_id")};
         out = std::max(out, names_group(context.admin_group, keys)     ? Role::admin
                             : names_group(context.auditor_group, keys) ? Role::auditor
                                                                        : Role::user);
@@ -55,7 +55,7 @@ ScimResult<bool> is_last_admin(const ScimContext& context, const User& account) 
             "SELECT id FROM people WHERE role = 'admin' AND active = 1 AND id <> $1",
             {account.id}));
     for (const sql::Row& row : others) {
-        TRY(const bool is_unclaimed, payments::is_unclaimed_import(context.database, row.text(0)));
+        TRY(const bool is_unclaimed, payments::is_unclaimed_import(context.database, row.text()));
         if (!is_unclaimed) {
             return false;
         }
@@ -160,7 +160,7 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
     TRY(const auto groups, database.run(SELECT_GROUPS_OF_MEMBER, {user_id}));
     const Role given = role_of_groups(context, groups);
     const Role earlier =
-        users.empty() ? given : payments::role_from(users[0].text(1)).value_or(Role::user);
+        users.empty() ? given : payments::role_from(users[0].text("group_role")).value_or(Role::user);
     if (given == earlier) {
         return {};
     }
@@ -169,7 +169,7 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
                              "this token cannot give a role, because its creator is no longer an "
                              "administrator; create a new token in the wallet"));
     }
-    TRY(const User account, find_profile(database, users[0].text(0)));
+    TRY(const User account, find_profile(database, users[0].text("person")));
     const payments::RoleGrant grant = payments::apply_group_change(
         {account.role, account.role_source}, {payments::RoleSource::scim, earlier, given});
     if (earlier == Role::admin) {
@@ -205,7 +205,7 @@ ScimResult<void> end_kept_admin_role(const ScimContext& context) {
     }
     TRY(const auto rows, database.run("SELECT person FROM scim_users WHERE id = $1", {user_id}));
     if (!rows.empty()) {
-        TRY(const User account, find_profile(database, rows[0].text(0)));
+        TRY(const User account, find_profile(database, rows[0].text()));
         TRY(const bool is_last, is_last_admin(context, account));
         if (is_last) {
             return {};

@@ -25,9 +25,9 @@ using payments::User;
 
 constexpr std::string_view SELECT_EMPLOYMENT = R"(
     SELECT employee_number, rehired,
-           (SELECT max(active) FROM scim_users WHERE person = $1),
+           (SELECT max(active) FROM scim_users WHERE person = $1) AS provisioned,
            (SELECT count(*) FROM scim_users WHERE person = $1)
-               + (SELECT count(*) FROM scim_deleted_users WHERE person = $1)
+               + (SELECT count(*) FROM scim_deleted_users WHERE person = $1) AS records
     FROM people WHERE id = $1)";
 
 /// Each finds leavers by the value $1: an employee number, a provider ID, or a user name.
@@ -100,10 +100,10 @@ ScimResult<AccountMatch> judge(const ScimContext& context, User account, std::st
                                Evidence evidence) {
     TRY(const auto rows, context.database.run(SELECT_EMPLOYMENT, {account.id}));
     const sql::Row& row = rows[0];
-    const bool is_provisioned = row.number(2) != 0;
-    evidence.owner_left = row.number(1) == UNPROVEN_REHIRE ||
-                          (!account.active && !is_provisioned && row.number(3) != 0);
-    evidence.employee_number = compare_known(row.text(0), number);
+    const bool is_provisioned = row.flag("provisioned");
+    evidence.owner_left = row.number("rehired") == UNPROVEN_REHIRE ||
+                          (!account.active && !is_provisioned && row.flag("records"));
+    evidence.employee_number = compare_known(row.text("employee_number"), number);
     TRY(evidence, payments::with_account_use(context.database, account, evidence));
     // A second SCIM user for a provisioned account is rejected, whoever it describes.
     const bool is_taken = is_provisioned && !evidence.same_record;
@@ -148,7 +148,7 @@ ScimResult<void> match_leavers(const ScimContext& context, const Resource& user,
         }
         TRY(const auto rows, context.database.run(SELECT_LEAVERS[i], {keys[i].first}));
         for (const sql::Row& row : rows) {
-            TRY(User account, find_profile(context.database, row.text(0)));
+            TRY(User account, find_profile(context.database, row.text()));
             if (!account.active) {
                 Evidence evidence = keys[i].second;
                 evidence.name = compare_names(account, user);

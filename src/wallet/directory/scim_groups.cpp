@@ -75,7 +75,7 @@ ScimResult<std::vector<std::string>> member_ids(const ScimContext& context, cons
         context.database.run("SELECT member FROM scim_members WHERE group_id = $1", {id}));
     std::vector<std::string> out;
     for (const sql::Row& row : rows) {
-        out.push_back(row.text(0));
+        out.push_back(row.text());
     }
     return out;
 }

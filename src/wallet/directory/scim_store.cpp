@@ -41,13 +41,13 @@ ScimResult<Resource> parse_document(const ResourceType& type, std::string text) 
 
 ScimResult<Resource> resource_of_row(const ScimContext& context, const ResourceType& type,
                                      const sql::Row& row) {
-    TRY(Resource out, parse_document(type, row.text(1)));
-    out.set("id", row.text(0));
+    TRY(Resource out, parse_document(type, row.text("document")));
+    out.set("id", row.text("id"));
     out.values["meta"] = {
         {{"resourceType", std::string(type.name)},
-         {"created", timestamp_text(row.number(2))},
-         {"lastModified", timestamp_text(row.number(3))},
-         {"location", fmt::format("{}{}/{}", context.base_url, type.endpoint, row.text(0))}}};
+         {"created", timestamp_text(row.number("created_ms"))},
+         {"lastModified", timestamp_text(row.number("modified_ms"))},
+         {"location", fmt::format("{}{}/{}", context.base_url, type.endpoint, row.text("id"))}}};
     return out;
 }
 
@@ -66,9 +66,9 @@ ScimResult<void> load_links(const ScimContext& context, Resource& resource) {
     std::vector<Item> items;
     items.reserve(rows.size());
     for (const sql::Row& row : rows) {
-        items.push_back(link_to(context, is_user ? GROUP_TYPE : USER_TYPE, row.text(0)));
+        items.push_back(link_to(context, is_user ? GROUP_TYPE : USER_TYPE, row.text("id")));
         if (is_user) {
-            TRY(const Resource group, parse_document(GROUP_TYPE, row.text(1)));
+            TRY(const Resource group, parse_document(GROUP_TYPE, row.text("document")));
             items.back()["display"] = group.text(GROUP_TYPE.key);
         }
     }
@@ -88,7 +88,7 @@ ScimResult<void> write_group_members(jsonrpc::Writer& out, const ScimContext& co
     out.key(members.name).begin_array();
     for (const sql::Row& row : rows) {
         url.resize(prefix_size);
-        url += row.text(0);
+        url += row.text();
         out.begin_object();
         if (has_value) {
             out.key("value").string(std::string_view(url).substr(prefix_size));
@@ -224,7 +224,7 @@ ScimResult<ResourcePage> read_exact_page(const ScimContext& context, const Resou
     TRY(const auto rows,
         context.database.run(statement, {condition.value, static_cast<int64_t>(query.count),
                                          static_cast<int64_t>(query.offset)}));
-    ResourcePage out{.total = static_cast<uint64_t>(counts[0].number(0))};
+    ResourcePage out{.total = counts[0].natural()};
     for (const sql::Row& row : rows) {
         TRY(Resource resource, resource_of_row(context, type, row));
         out.resources.push_back(std::move(resource));

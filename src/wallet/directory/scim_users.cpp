@@ -53,8 +53,8 @@ ScimResult<void> delete_inactive_users(const ScimContext& context, const payment
     TRY(const auto rows,
         context.database.run("SELECT id, active FROM scim_users WHERE person = $1", {account.id}));
     for (const sql::Row& row : rows) {
-        TRY(const Resource other, load_resource(context, USER_TYPE, row.text(0)));
-        if (row.number(1) != 0 || !is_active) {
+        TRY(const Resource other, load_resource(context, USER_TYPE, row.text("id")));
+        if (row.flag("active") || !is_active) {
             return Err(ScimError(UNIQUENESS,
                                  fmt::format("the User '{}' has the same address; update that User",
                                              other.text("userName"))));
@@ -71,7 +71,7 @@ ScimResult<std::string> remember_user(const ScimContext& context, const Resource
         context.database.run(REMEMBER_DELETED_USER,
                              {user.text("id"), user.text("employeeNumber"),
                               static_cast<int64_t>(payments::now_ms()), record_id}));
-    return rows[0].text(0);
+    return rows[0].text();
 }
 
 /// Returns the account for a new person: the matching one, or else a new one. It reports a
@@ -152,8 +152,8 @@ ScimResult<void> update_scim_user(const ScimContext& context, const Resource& be
     const UserTransition user{.before = before, .after = after, .is_patch = is_patch};
     TRY(const auto rows,
         context.database.run("SELECT person, active FROM scim_users WHERE id = $1", {id}));
-    const std::string account_id = rows[0].text(0);
-    const bool was_active = rows[0].number(1) != 0;
+    const std::string account_id = rows[0].text("person");
+    const bool was_active = rows[0].flag("active");
     const bool is_active =
         after.text("active").empty() ? was_active : after.text("active") == "true";
     TRY_VOID(index_emails(context, after));

@@ -16,39 +16,22 @@ using payments::Outcome;
 using payments::User;
 
 constexpr std::string_view SELECT_CURSOR = R"(
-    SELECT block, position, at_ms, (SELECT since_ms FROM notification_state)
+    SELECT block, position, at_ms, (SELECT since_ms FROM notification_state) AS since_ms
     FROM notification_cursors WHERE name = $1)";
 
 /// Starts with the cursor's own entry, which shows whether the index still has it. The last column
 /// tells apart the entries of one transaction, which only other programs can cause.
 constexpr std::string_view SELECT_NEW_ENTRIES = R"(
     SELECT e.block, e.position, e.at_ms, e.tx, e.kind, e.sender, e.receiver, e.amount, e.category,
-           p.created_ms, p.note, p.category, (SELECT post FROM post_payments WHERE payment = p.id),
+           p.created_ms, p.note, p.category AS payment_category, (SELECT post FROM post_payments WHERE payment = p.id) AS post,
            CASE WHEN p.id IS NULL THEN (
                SELECT count(*) FROM entries x
                WHERE x.block = e.block AND x.position < e.position AND x.tx = e.tx AND x.kind = e.kind)
-           ELSE 0 END
+           ELSE 0 END AS ordinal
     FROM (SELECT * FROM entries WHERE {} (block, position) >= ($1, $2)
           ORDER BY block, position LIMIT $3) e
     LEFT JOIN payments p ON p.tx = e.tx
     ORDER BY e.block, e.position)";
-enum EntryColumn : size_t {
-    entry_block,
-    entry_position,
-    entry_at_ms,
-    entry_tx,
-    entry_kind,
-    entry_sender,
-    entry_receiver,
-    entry_amount,
-    entry_category,
-    payment_created_ms,
-    payment_note,
-    payment_category,
-    payment_post,
-    entry_ordinal
-};
-
 /// Finds the last entry that is older than a time. The blocks that follow a ledger restore are
 /// newer than all that it lost.
 constexpr std::string_view SELECT_ENTRY_BEFORE = R"(
@@ -78,7 +61,7 @@ struct EntryCursor {
 };
 
 EntryCursor cursor_from(const sql::Row& row) {
-    return {.block = row.number(0), .position = row.number(1), .at_ms = row.number(2)};
+    return {.block = row.number("block"), .position = row.number("position"), .at_ms = row.number("at_ms")};
 }
 
 /// Users by address or by ID.
@@ -95,7 +78,7 @@ Outcome<void> load_users(sql::Database& database, std::string_view column, UserM
                                               std::move(keys)));
     auto rows = results.begin();
     for (auto& [key, user] : users) {
-        if (!rows->empty() && rows->front().text(0) != payments::TREASURY_ID) {
+        if (!rows->empty() && rows->front().text("id") != payments::TREASURY_ID) {
             user = payments::user_from_row(rows->front());
         }
         if (user && !user->merged_into.empty()) {
@@ -108,33 +91,33 @@ Outcome<void> load_users(sql::Database& database, std::string_view column, UserM
 
 Activity entry_activity(const sql::Row& row) {
     static const std::string ZERO_ADDRESS = to_hex0x(Address{});
-    const bool is_bonus = row.text(entry_kind) == "bonus";
-    const bool is_reaction = row.text(entry_category) == payments::REACTION_CATEGORY;
+    const bool is_bonus = row.text("kind") == "bonus";
+    const bool is_reaction = row.text("category") == payments::REACTION_CATEGORY;
     const std::string_view type = is_bonus ? (is_reaction ? REACTION_RECEIVED : BONUS_RECEIVED)
-                                  : row.text(entry_sender) == ZERO_ADDRESS   ? MINT_RECEIVED
-                                  : row.text(entry_receiver) == ZERO_ADDRESS ? COINS_BURNED
+                                  : row.text("sender") == ZERO_ADDRESS   ? MINT_RECEIVED
+                                  : row.text("receiver") == ZERO_ADDRESS ? COINS_BURNED
                                                                              : TRANSFER_RECEIVED;
     // A user chooses the category of a bonus, so only other payments are recognized by theirs.
     const bool has_event =
-        !is_bonus && std::ranges::count(EVENT_CATEGORIES, row.text(payment_category)) != 0;
-    const int64_t created_ms = row.number(payment_created_ms);
-    const std::string post = is_bonus && row.text(payment_post).empty()
-                                 ? payments::post_id_of(row.text(entry_tx))
-                                 : row.text(payment_post);
-    return {.id = fmt::format("{} {} {}", row.text(entry_tx), row.text(entry_kind),
-                              row.number(entry_ordinal)),
+        !is_bonus && std::ranges::count(EVENT_CATEGORIES, row.text("payment_category")) != 0;
+    const int64_t created_ms = row.number("created_ms");
+    const std::string post = is_bonus && row.text("post").empty()
+                                 ? payments::post_id_of(row.text("tx"))
+                                 : row.text("post");
+    return {.id = fmt::format("{} {} {}", row.text("tx"), row.text("kind"),
+                              row.number("ordinal")),
             .facts = {.type = std::string(type),
-                      .subject = type == REACTION_RECEIVED ? post : row.text(entry_tx),
-                      .amount = uint256::parse(row.text(entry_amount)).value_or(uint256{}),
-                      .category = row.text(entry_category),
-                      .text = row.text(payment_note),
-                      .at_ms = static_cast<uint64_t>(row.number(entry_at_ms))},
+                      .subject = type == REACTION_RECEIVED ? post : row.text("tx"),
+                      .amount = row.amount("amount"),
+                      .category = row.text("category"),
+                      .text = row.text("note"),
+                      .at_ms = row.natural("at_ms")},
             .silent = has_event || type == COINS_BURNED,
             .bulk = type == MINT_RECEIVED,
             .post = post,
-            .transaction = row.text(entry_tx),
-            .from_address = row.text(entry_sender),
-            .to_address = row.text(entry_receiver),
+            .transaction = row.text("tx"),
+            .from_address = row.text("sender"),
+            .to_address = row.text("receiver"),
             .created_ms = created_ms == 0 ? payments::now_ms() : static_cast<uint64_t>(created_ms)};
 }
 
@@ -158,7 +141,7 @@ Outcome<Batch> read_entries(sql::Database& database, bool bonuses, uint64_t reco
     TRY(const auto stored, database.run(SELECT_CURSOR, {name}));
     const EntryCursor cursor = cursor_from(stored[0]);
     const int64_t since_ms = std::max(
-        stored[0].number(3), static_cast<int64_t>(payments::now_ms()) - ANNOUNCED_AGE_MAX_MS);
+        stored[0].number("since_ms"), static_cast<int64_t>(payments::now_ms()) - ANNOUNCED_AGE_MAX_MS);
     TRY(const auto rows, database.run(fmt::format(SELECT_NEW_ENTRIES, condition),
                                       {cursor.block, cursor.position, BATCH_SIZE}));
     Batch out{.has_more = std::ssize(rows) == BATCH_SIZE, .completion = MOVE_CURSOR};
@@ -173,11 +156,11 @@ Outcome<Batch> read_entries(sql::Database& database, bool bonuses, uint64_t reco
     for (size_t i = cursor.block >= 0 ? 1 : 0; i < rows.size() && !out.rewound; ++i) {
         const sql::Row& row = rows[i];
         next = cursor_from(row);
-        const int64_t created_ms = row.number(payment_created_ms);
+        const int64_t created_ms = row.number("created_ms");
         const bool is_new = created_ms == 0 ? static_cast<uint64_t>(next.block) > recovered_block
                                             : created_ms > since_ms;
-        if (is_new && row.text(entry_kind) == (bonuses ? "bonus" : "transfer") &&
-            row.text(entry_amount) != "0") {
+        if (is_new && row.text("kind") == (bonuses ? "bonus" : "transfer") &&
+            row.text("amount") != "0") {
             out.activities.push_back(entry_activity(row));
         }
     }
@@ -194,25 +177,25 @@ Outcome<Batch> read_events(sql::Database& database, bool bulk) {
         database.run(fmt::format(SELECT_NEW_EVENTS, bulk ? "=" : "<>"), {BATCH_SIZE}));
     UserMap users;
     for (const sql::Row& row : rows) {
-        users.try_emplace(row.text(2));
-        users.try_emplace(row.text(3));
+        users.try_emplace(row.text("person"));
+        users.try_emplace(row.text("actor"));
     }
     TRY_VOID(load_users(database, "id", users));
     Batch out{.has_more = std::ssize(rows) == BATCH_SIZE,
               .completion = "UPDATE events SET handled = 1 WHERE id = $1"};
     for (const sql::Row& row : rows) {
-        const auto at_ms = static_cast<uint64_t>(row.number(7));
-        out.completion_values.push_back({row.text(0)});
+        const auto at_ms = row.natural("at_ms");
+        out.completion_values.push_back({row.text("id")});
         out.activities.push_back(
-            {.id = "event " + row.text(0),
-             .facts = {.type = row.text(1),
-                       .actor = users[row.text(3)],
-                       .subject = row.text(4),
-                       .amount = uint256::parse(row.text(5)).value_or(uint256{}),
-                       .text = row.text(6),
+            {.id = "event " + row.text("id"),
+             .facts = {.type = row.text("type"),
+                       .actor = users[row.text("actor")],
+                       .subject = row.text("subject"),
+                       .amount = row.amount("amount"),
+                       .text = row.text("text"),
                        .at_ms = at_ms},
-             .user = users[row.text(2)],
-             .for_admins = row.text(2).empty(),
+             .user = users[row.text("person")],
+             .for_admins = row.text("person").empty(),
              .bulk = bulk,
              .created_ms = at_ms});
     }

@@ -23,11 +23,11 @@ constexpr std::string_view INSERT_NOTIFICATION = R"(
 /// The first row has the state, and each further one a destination. Each ORDER BY keeps the
 /// database on the index that has only the rows in question.
 constexpr std::string_view SELECT_PENDING_WORK = R"(
-    SELECT '', last_seq, coalesce(
+    SELECT '' AS destination, last_seq, coalesce(
         (SELECT id FROM events WHERE handled = 0 AND substr(type, 1, 10) <> 'allowance.'
          ORDER BY at_ms, id LIMIT 1),
         (SELECT id FROM events WHERE handled = 0 AND substr(type, 1, 10) = 'allowance.'
-         ORDER BY at_ms, id LIMIT 1))
+         ORDER BY at_ms, id LIMIT 1)) AS event
     FROM notification_state
     UNION ALL
     SELECT d.id, 0, '' FROM destinations d WHERE d.paused_until_ms <= $1 AND (
@@ -129,8 +129,8 @@ Outcome<std::vector<Delivery>> insert_notifications(sql::Database& database,
                                                     const std::vector<NewNotification>& all,
                                                     const Options& options) {
     TRY(const auto state, database.run(RESERVE_NUMBERS, {int64_t{std::ssize(all)}}));
-    const bool has_channel = !options.slack.token.empty() && !state[0].text(1).empty();
-    const int64_t first_seq = state[0].number(0) - std::ssize(all) + 1;
+    const bool has_channel = !options.slack.token.empty() && !state[0].text("slack_channel").empty();
+    const int64_t first_seq = state[0].number("last_seq") - std::ssize(all) + 1;
     int64_t seq = first_seq;
     const auto now = static_cast<int64_t>(payments::now_ms());
     sql::Executions rows;
@@ -147,13 +147,13 @@ Outcome<std::vector<Delivery>> insert_notifications(sql::Database& database,
                      {first_seq, seq}));
     std::vector<Delivery> out;
     for (const sql::Row& row : inserted) {
-        const NewNotification& notification = all[static_cast<size_t>(row.number(0) - first_seq)];
+        const NewNotification& notification = all[static_cast<size_t>(row.number() - first_seq)];
         const Activity& activity = *notification.activity;
-        add_user_deliveries(out, notification, row.number(0), options);
+        add_user_deliveries(out, notification, row.number(), options);
         if (has_channel && activity.facts.type == BONUS_RECEIVED) {
             out.push_back({.id = derive_id(CHANNEL_DESTINATION, activity.post),
                            .destination = CHANNEL_DESTINATION,
-                           .notification = row.number(0)});
+                           .notification = row.number()});
         }
     }
     return out;
@@ -201,11 +201,11 @@ Outcome<PendingWork> read_pending_work(sql::Database& database) {
         database.run(SELECT_PENDING_WORK, {static_cast<int64_t>(payments::now_ms())}));
     PendingWork out;
     for (const sql::Row& row : rows) {
-        if (row.text(0).empty()) {
-            out.last_seq = row.number(1);
-            out.has_events = !row.text(2).empty();
+        if (row.text("destination").empty()) {
+            out.last_seq = row.number("last_seq");
+            out.has_events = !row.text("event").empty();
         } else {
-            out.due_destinations.push_back(row.text(0));
+            out.due_destinations.push_back(row.text("destination"));
         }
     }
     return out;

@@ -56,7 +56,7 @@ class CollectorTest : public payments::AdminFixture {
         return *sql::transact(*database, [&] { return claim_delivery(*database, destination); });
     }
     int64_t count(std::string_view table) {
-        return database->run(fmt::format("SELECT count(*) FROM {}", table))->front().number(0);
+        return database->run(fmt::format("SELECT count(*) FROM {}", table))->front().number();
     }
 
     Options options{.smtp = {.url = "smtp://127.0.0.1"}};

@@ -14,7 +14,7 @@ constexpr size_t CHANNEL_BYTES_MAX = 250;
 /// Follows the columns of the actor.
 constexpr std::string_view NOTIFICATION_COLUMNS = R"(,
         n.seq, n.type, n.person, n.subject, n.amount, n.category, n.text, n.at_ms, n.is_read,
-        (SELECT read_seq FROM notification_settings s WHERE s.person = n.person)
+        (SELECT read_seq FROM notification_settings s WHERE s.person = n.person) AS read_seq
     FROM notifications n LEFT JOIN people p ON p.id = n.actor )";
 
 constexpr std::string_view COUNT_UNREAD = R"(
@@ -35,18 +35,17 @@ constexpr std::string_view SELECT_NOTIFIED = R"(
     WHERE n.seq > $1 AND n.seq <= $2)";
 
 Notification notification_from(const sql::Row& row) {
-    constexpr size_t FIRST = payments::USER_COLUMN_COUNT;
     return {
-        .seq = row.number(FIRST),
-        .type = row.text(FIRST + 1),
-        .user_id = row.text(FIRST + 2),
-        .actor = row.text(0).empty() ? std::nullopt : std::optional(payments::user_from_row(row)),
-        .subject = row.text(FIRST + 3),
-        .amount = uint256::parse(row.text(FIRST + 4)).value_or(uint256{}),
-        .category = row.text(FIRST + 5),
-        .text = row.text(FIRST + 6),
-        .at_ms = static_cast<uint64_t>(row.number(FIRST + 7)),
-        .read = row.number(FIRST + 8) != 0 || row.number(FIRST) <= row.number(FIRST + 9)};
+        .seq = row.number("seq"),
+        .type = row.text("type"),
+        .user_id = row.text("person"),
+        .actor = row.text("id").empty() ? std::nullopt : std::optional(payments::user_from_row(row)),
+        .subject = row.text("subject"),
+        .amount = row.amount("amount"),
+        .category = row.text("category"),
+        .text = row.text("text"),
+        .at_ms = row.natural("at_ms"),
+        .read = row.flag("is_read") || row.number("seq") <= row.number("read_seq")};
 }
 
 }  // namespace
@@ -76,7 +75,7 @@ Outcome<std::optional<Notification>> find_notification(sql::Database& database, 
 
 Outcome<uint64_t> count_unread(sql::Database& database, const std::string& user_id) {
     TRY(const auto rows, database.run(COUNT_UNREAD, {user_id, UNREAD_MAX}));
-    return static_cast<uint64_t>(rows[0].number(0));
+    return rows[0].natural();
 }
 
 Outcome<void> mark_read(sql::Database& database, const std::string& user_id,
@@ -93,7 +92,7 @@ Outcome<std::vector<Address>> list_notified_accounts(sql::Database& database, in
     TRY(const auto rows, database.run(SELECT_NOTIFIED, {after, last}));
     std::vector<Address> out;
     for (const sql::Row& row : rows) {
-        out.push_back(fixed_from_hex<20>(row.text(0)).value_or(Address{}));
+        out.push_back(row.address());
     }
     return out;
 }
@@ -110,8 +109,8 @@ Outcome<std::vector<Preferences>> read_preferences(sql::Database& database,
     std::vector<Preferences> out;
     for (const std::vector<sql::Row>& rows : results) {
         out.push_back(rows.empty() ? Preferences{}
-                                   : Preferences{.email = rows[0].number(0) != 0,
-                                                 .slack = rows[0].number(1) != 0});
+                                   : Preferences{.email = rows[0].flag("email"),
+                                                 .slack = rows[0].flag("slack")});
     }
     return out;
 }
@@ -136,7 +135,7 @@ Outcome<void> write_preferences(sql::Database& database, const std::string& user
 
 Outcome<std::string> read_slack_channel(sql::Database& database) {
     TRY(const auto rows, database.run("SELECT slack_channel FROM notification_state"));
-    return rows[0].text(0);
+    return rows[0].text();
 }
 
 Outcome<void> write_slack_channel(sql::Database& database, const std::string& channel) {

@@ -51,9 +51,9 @@ constexpr std::string_view PAUSE_DESTINATION = R"(
 
 constexpr std::string_view SELECT_OUTBOX_STATUS = R"(
     SELECT (SELECT count(*) FROM (SELECT 1 FROM deliveries
-                                  WHERE destination = d.id AND state = 'pending' LIMIT $2) pending),
+                                  WHERE destination = d.id AND state = 'pending' LIMIT $2) pending) AS pending,
            (SELECT count(*) FROM (SELECT 1 FROM deliveries
-                                  WHERE destination = d.id AND state = 'failed' LIMIT $2) failed),
+                                  WHERE destination = d.id AND state = 'failed' LIMIT $2) failed) AS failed,
            d.error
     FROM destinations d WHERE $1 IN (d.id, '') ORDER BY d.error_ms)";
 
@@ -66,7 +66,7 @@ Outcome<void> update_destination(sql::Database& database, const std::string& id,
         TRY(const auto rows, database.run(RECORD_OUTAGE, {id, attempt.error, now}));
         const uint64_t pause_ms =
             std::max(attempt.retry_after_ms,
-                     std::min(PAUSE_MAX_MS, backoff_ms(rows.empty() ? 1 : rows[0].number(0))));
+                     std::min(PAUSE_MAX_MS, backoff_ms(rows.empty() ? 1 : rows[0].number())));
         TRY_VOID(database.run(PAUSE_DESTINATION, {id, now + static_cast<int64_t>(pause_ms)}));
     } else if (!attempt.error.empty()) {
         TRY_VOID(database.run(RECORD_REJECTION, {id, attempt.error, now}));
@@ -110,14 +110,14 @@ Outcome<std::optional<Delivery>> claim_delivery(sql::Database& database,
                                                       now + static_cast<int64_t>(CLAIM_MS)}));
         if (!rows.empty()) {
             const sql::Row& row = rows[0];
-            return std::optional(Delivery{.id = row.text(0),
+            return std::optional(Delivery{.id = row.text("id"),
                                           .destination = destination,
                                           .bulk = bulk,
-                                          .notification = row.number(1),
-                                          .subject = row.text(2),
-                                          .payload = row.text(3),
-                                          .attempts = row.number(4),
-                                          .created_ms = static_cast<uint64_t>(row.number(5))});
+                                          .notification = row.number("notification"),
+                                          .subject = row.text("subject"),
+                                          .payload = row.text("payload"),
+                                          .attempts = row.number("attempts"),
+                                          .created_ms = row.natural("created_ms")});
         }
     }
     return std::optional<Delivery>{};
@@ -156,17 +156,17 @@ Outcome<std::optional<std::string>> read_delivery_result(sql::Database& database
                                                          const std::string& id) {
     TRY(const auto rows,
         database.run("SELECT error FROM deliveries WHERE id = $1 AND state <> 'pending'", {id}));
-    return rows.empty() ? std::nullopt : std::optional(rows[0].text(0));
+    return rows.empty() ? std::nullopt : std::optional(rows[0].text());
 }
 
 Outcome<OutboxStatus> read_outbox_status(sql::Database& database, const std::string& destination) {
     TRY(const auto rows, database.run(SELECT_OUTBOX_STATUS, {destination, COUNTED_MAX}));
     OutboxStatus out;
     for (const sql::Row& row : rows) {
-        out.counts.pending += static_cast<uint64_t>(row.number(0));
-        out.counts.failed += static_cast<uint64_t>(row.number(1));
-        if (row.number(0) + row.number(1) != 0 && !row.text(2).empty()) {
-            out.last_error = row.text(2);
+        out.counts.pending += row.natural("pending");
+        out.counts.failed += row.natural("failed");
+        if (row.number("pending") + row.flag("failed") && !row.text("error").empty()) {
+            out.last_error = row.text("error");
         }
     }
     return out;

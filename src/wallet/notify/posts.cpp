@@ -20,7 +20,7 @@ constexpr std::string_view POST_RECIPIENTS = R"(, b.state
 Outcome<bool> is_post_hidden(sql::Database& database, const std::string& post) {
     TRY(const auto rows,
         database.run("SELECT outcome FROM post_moderation WHERE post = $1", {post}));
-    return !rows.empty() && rows[0].text(0) == "hidden";
+    return !rows.empty() && rows[0].text() == "hidden";
 }
 
 Outcome<bool> is_about_hidden_post(sql::Database& database, const Notification& notification) {
@@ -38,7 +38,7 @@ Outcome<std::optional<std::vector<std::string>>> list_recipient_names(sql::Datab
     TRY(const auto rows, database.run(payments::select_users(POST_RECIPIENTS), {bonus.subject}));
     std::vector<std::string> names;
     for (const sql::Row& row : rows) {
-        const std::string state = row.text(payments::USER_COLUMN_COUNT);
+        const std::string state = row.text("state");
         if (state == "sending") {
             return std::optional<std::vector<std::string>>{};
         }

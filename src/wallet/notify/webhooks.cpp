@@ -109,12 +109,12 @@ Outcome<std::vector<Webhook>> list_webhooks(sql::Database& database) {
             "SELECT id, url, topics, secret, created_ms FROM webhooks ORDER BY created_ms, id"));
     std::vector<Webhook> out;
     for (const sql::Row& row : rows) {
-        Webhook webhook{.id = row.text(0),
-                        .url = row.text(1),
-                        .secret = row.text(3),
-                        .created_ms = static_cast<uint64_t>(row.number(4))};
+        Webhook webhook{.id = row.text("id"),
+                        .url = row.text("url"),
+                        .secret = row.text("secret"),
+                        .created_ms = row.natural("created_ms")};
         for (const std::string_view topic : WEBHOOK_TOPICS) {
-            if (row.text(2).contains(topic)) {
+            if (row.text("topics").contains(topic)) {
                 webhook.topics.emplace_back(topic);
             }
         }
@@ -164,7 +164,7 @@ Outcome<std::string> delete_webhook(sql::Database& database, const std::string& 
         }
         // Without their destination, the messages are never claimed or counted, and they expire.
         TRY_VOID(database.run("DELETE FROM destinations WHERE id = $1", {id}));
-        return rows[0].text(0);
+        return rows[0].text();
     });
 }
 

@@ -23,7 +23,7 @@ Outcome<std::vector<std::string>> active_user_ids(sql::Database& database) {
                      {std::string(TREASURY_ID)}));
     std::vector<std::string> out;
     for (const sql::Row& row : rows) {
-        out.push_back(row.text(0));
+        out.push_back(row.text());
     }
     return out;
 }

@@ -19,7 +19,7 @@ constexpr std::string_view INSERT_OPERATIONS = R"(
 
 // CROSS JOIN makes SQLite start with the few payments that are not done.
 constexpr std::string_view SELECT_UNCONFIRMED = R"(
-    SELECT o.event, p.state, o.amount, count(*), max(p.failure)
+    SELECT o.event, p.state, o.amount, count(*) AS operations, max(p.failure) AS failure
     FROM payments p CROSS JOIN admin_operations o
     WHERE p.state = 'sending' AND p.signer IN ('office', 'payroll') AND o.payment = p.id
     GROUP BY o.event, p.state, o.amount
@@ -89,12 +89,12 @@ Outcome<std::map<std::string, Unconfirmed>> unconfirmed_operations(sql::Database
     TRY(const auto rows, database.run(SELECT_UNCONFIRMED, {static_cast<int64_t>(from_ms)}));
     std::map<std::string, Unconfirmed> out;
     for (const sql::Row& row : rows) {
-        Unconfirmed& event = out[row.text(0)];
-        const auto count = static_cast<uint64_t>(row.number(3));
-        if (row.text(1) == "failed") {
+        Unconfirmed& event = out[row.text("event")];
+        const auto count = row.natural("operations");
+        if (row.text("state") == "failed") {
             event.failed += count;
-            event.failed_amount = event.failed_amount + stored_amount(row.text(2)) * uint256(count);
-            event.failure = row.text(4);
+            event.failed_amount = event.failed_amount + row.amount("amount") * uint256(count);
+            event.failure = row.text("failure");
         } else {
             event.pending += count;
         }

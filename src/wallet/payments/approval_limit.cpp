@@ -41,11 +41,11 @@ Outcome<LimitUsage> read_limit_usage(sql::Database& database, const std::string&
         database.run(SELECT_COUNTED_ACTIONS, {admin_id, static_cast<int64_t>(since_ms)}));
     TRY(auto unconfirmed, unconfirmed_operations(database, since_ms));
     for (const sql::Row& row : rows) {
-        const Action action{.kind = row.text(1),
-                            .amount = stored_amount(row.text(2)),
-                            .recipients = static_cast<uint64_t>(row.number(3))};
+        const Action action{.kind = row.text("action"),
+                            .amount = row.amount("amount"),
+                            .recipients = row.natural("recipients")};
         const uint256 total = action.total();
-        out.used = out.used + (total - std::min(total, unconfirmed[row.text(0)].failed_amount));
+        out.used = out.used + (total - std::min(total, unconfirmed[row.text("id")].failed_amount));
     }
     return out;
 }

@@ -24,8 +24,8 @@ constexpr std::string_view INSERT_AUDIT_EVENT = R"(
 
 // Events of earlier releases have no search text.
 constexpr std::string_view SELECT_AUDIT_EVENTS = R"(
-    SELECT d.id, p.name, p.email, d.deed, d.at_ms, d.action, d.target, d.amount, d.recipients,
-           d.note, d.step, q.name, t.name, d.operations, t.email
+    SELECT d.id, p.name AS admin_name, p.email AS admin_email, d.deed, d.at_ms, d.action, d.target, d.amount, d.recipients,
+           d.note, d.step, q.name AS proposer_name, t.name AS user_name, d.operations, t.email AS user_email
     FROM deeds d
     LEFT JOIN people p ON p.id = d.person
     LEFT JOIN people q ON q.id = d.proposer
@@ -55,7 +55,7 @@ Outcome<std::string> append_event(sql::Database& database, const User& admin,
                                   const std::string& description, const AuditRecord& record) {
     // Distinct times keep consecutive events in their order.
     TRY(const auto latest, database.run("SELECT max(at_ms) FROM deeds"));
-    const int64_t at_ms = std::max(static_cast<int64_t>(now_ms()), latest[0].number(0) + 1);
+    const int64_t at_ms = std::max(static_cast<int64_t>(now_ms()), latest[0].number() + 1);
     const Action& action = record.action;
     std::string id = new_id();
     TRY_VOID(database.run(
@@ -95,21 +95,21 @@ void add_outcome(AuditEvent& event) {
 }
 
 AuditEvent audit_event_of(const sql::Row& row) {
-    return {.cursor = fmt::format("{}.{}", row.number(4), row.text(0)),
-            .admin_name = row.text(1),
-            .admin_email = row.text(2),
-            .description = row.text(3),
-            .at_ms = static_cast<uint64_t>(row.number(4)),
-            .action = {.kind = row.text(5),
-                       .user_id = row.text(6),
-                       .amount = stored_amount(row.text(7)),
-                       .recipients = static_cast<uint64_t>(row.number(8)),
-                       .note = row.text(9)},
-            .step = row.text(10),
-            .proposer_name = row.text(11),
-            .user_name = row.text(12),
-            .user_email = row.text(14),
-            .operations = static_cast<uint64_t>(row.number(13))};
+    return {.cursor = fmt::format("{}.{}", row.number("at_ms"), row.text("id")),
+            .admin_name = row.text("admin_name"),
+            .admin_email = row.text("admin_email"),
+            .description = row.text("deed"),
+            .at_ms = row.natural("at_ms"),
+            .action = {.kind = row.text("action"),
+                       .user_id = row.text("target"),
+                       .amount = row.amount("amount"),
+                       .recipients = row.natural("recipients"),
+                       .note = row.text("note")},
+            .step = row.text("step"),
+            .proposer_name = row.text("proposer_name"),
+            .user_name = row.text("user_name"),
+            .user_email = row.text("user_email"),
+            .operations = row.natural("operations")};
 }
 
 }  // namespace
@@ -202,10 +202,10 @@ Outcome<std::optional<Submission>> find_earlier_result(sql::Database& database,
                                       {request_id}));
     Submission out;
     for (const sql::Row& row : rows) {
-        if (row.text(1) == PAYROLL_ACTION) {
-            out.payroll_name = row.text(2);
-        } else if (!row.text(0).empty()) {
-            out.payment_ids.push_back(row.text(0));
+        if (row.text("action") == PAYROLL_ACTION) {
+            out.payroll_name = row.text("note");
+        } else if (!row.text("payment").empty()) {
+            out.payment_ids.push_back(row.text("payment"));
         }
     }
     return rows.empty() ? std::nullopt : std::optional(std::move(out));
@@ -214,7 +214,7 @@ Outcome<std::optional<Submission>> find_earlier_result(sql::Database& database,
 Outcome<std::string> find_action_kind(sql::Database& database, const std::string& request_id) {
     TRY(const auto rows,
         database.run("SELECT action FROM deeds WHERE request = $1 LIMIT 1", {request_id}));
-    return rows.empty() ? std::string() : rows[0].text(0);
+    return rows.empty() ? std::string() : rows[0].text();
 }
 
 Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int64_t limit,
@@ -237,13 +237,13 @@ Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int6
         return out;
     }
     TRY(auto unconfirmed,
-        unconfirmed_operations(database, static_cast<uint64_t>(rows.back().number(4))));
+        unconfirmed_operations(database, rows.back().natural("at_ms")));
     for (const sql::Row& row : rows) {
         AuditEvent event = audit_event_of(row);
         if (event.action.kind.empty()) {
             TRY(event.description, with_user_names(database, event.description));
         } else if (event.operations > 0) {
-            event.unconfirmed = unconfirmed[row.text(0)];
+            event.unconfirmed = unconfirmed[row.text("id")];
             add_outcome(event);
         }
         out.push_back(std::move(event));

@@ -81,9 +81,9 @@ Outcome<std::vector<ChatLink>> list_chat_links(sql::Database& database, const Us
             {user.id}));
     std::vector<ChatLink> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.chat_account = row.text(0),
-                       .label = row.text(1),
-                       .created_ms = static_cast<uint64_t>(row.number(2))});
+        out.push_back({.chat_account = row.text("account"),
+                       .label = row.text("label"),
+                       .created_ms = row.natural("created_ms")});
     }
     return out;
 }
@@ -102,7 +102,7 @@ Outcome<std::optional<User>> find_chat_user(sql::Database& database,
     if (rows.empty()) {
         return std::optional<User>{};
     }
-    return find_user(database, rows[0].text(0));
+    return find_user(database, rows[0].text());
 }
 
 }  // namespace otento::payments

@@ -35,15 +35,15 @@ Outcome<std::vector<ChatReply>> claim_chat_replies(sql::Database& database) {
     TRY(const auto rows, database.run(SELECT_DUE_CHAT_REPLIES, {now}));
     std::vector<ChatReply> out;
     for (const sql::Row& row : rows) {
-        if (row.number(3) <= now) {
-            TRY_VOID(delete_chat_reply(database, row.text(0)));
+        if (row.number("expires_ms") <= now) {
+            TRY_VOID(delete_chat_reply(database, row.text()));
             continue;
         }
         TRY(const auto claimed,
-            database.run(CLAIM_CHAT_REPLY, {row.text(0), now, now + CHAT_REPLY_RETRY_MS}));
+            database.run(CLAIM_CHAT_REPLY, {row.text("payment"), now, now + CHAT_REPLY_RETRY_MS}));
         if (!claimed.empty()) {
             out.push_back(
-                {.payment_id = row.text(0), .url = row.text(1), .announcement = row.text(2)});
+                {.payment_id = row.text("payment"), .url = row.text("url"), .announcement = row.text("announcement")});
         }
     }
     return out;

@@ -94,16 +94,16 @@ Outcome<Company> read_company(sql::Database& database, const Coin& coin) {
     }
     const sql::Row& first = rows[0];
     Company out{
-        .coin_name = first.text(0).empty() ? coin.name : first.text(0),
-        .logo = first.text(1),
-        .color = first.text(2),
-        .time_zone = first.text(3),
-        .language = language_from(first.text(4)).value_or(Language::en),
-        .leaver_balance = first.text(5) == "burn" ? LeaverBalance::burn : LeaverBalance::keep,
-        .leaver_grace_days = static_cast<uint64_t>(first.number(9))};
+        .coin_name = first.text("coin_name").empty() ? coin.name : first.text("coin_name"),
+        .logo = first.text("logo"),
+        .color = first.text("color"),
+        .time_zone = first.text("time_zone"),
+        .language = language_from(first.text("language")).value_or(Language::en),
+        .leaver_balance = first.text("leaver_balance") == "burn" ? LeaverBalance::burn : LeaverBalance::keep,
+        .leaver_grace_days = first.natural("leaver_grace_days")};
     for (const sql::Row& row : rows) {
-        if (!row.text(6).empty()) {
-            out.values.push_back({.id = row.text(6), .name = row.text(7), .name_ja = row.text(8)});
+        if (!row.text("id").empty()) {
+            out.values.push_back({.id = row.text("id"), .name = row.text("name"), .name_ja = row.text("name_ja")});
         }
     }
     return out;

@@ -95,15 +95,15 @@ Outcome<std::vector<std::optional<LostTransaction>>> find_lost_transactions(
     std::vector<std::optional<LostTransaction>> out(calls.size());
     for (size_t i = 0; i < calls.size(); ++i) {
         for (const sql::Row& row : found[i]) {
-            const Bytes raw = from_hex(row.text(0)).value_or(Bytes{});
+            const Bytes raw = from_hex(row.text("raw")).value_or(Bytes{});
             if (const auto transaction = types::decode_transaction(raw)) {
                 out[i] = LostTransaction{
                     .raw = raw,
-                    .call = {.sender = fixed_from_hex<20>(row.text(3)).value_or(Address{}),
+                    .call = {.sender = row.address("sender"),
                              .data = transaction->data},
                     .nonce = static_cast<int64_t>(transaction->nonce),
-                    .block = row.number(1),
-                    .log_index = row.number(2)};
+                    .block = row.number("block"),
+                    .log_index = row.number("log_index")};
             }
         }
     }

@@ -169,7 +169,7 @@ TEST_F(EngineTest, stores_a_bonus_with_the_same_work_however_long_the_history_is
         return database
             ->run("SELECT sum(nstep) FROM sqlite_stmt WHERE sql NOT LIKE '%sqlite_stmt%'")
             ->front()
-            .number(0);
+            .number();
     };
     const auto work_for_bonus = [&](uint64_t block) {
         const int64_t before = instructions();

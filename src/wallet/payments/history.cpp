@@ -22,10 +22,10 @@ constexpr std::string_view SELECT_PAGE = R"(
 
 /// Adds names, messages and posts to the entries of one or more pages.
 constexpr std::string_view SELECT_ENTRIES = R"(
-    SELECT e.block, e.position, e.kind, s.name, r.name, e.sender, e.amount,
-           CASE WHEN p.category IN ('reward', 'reversal') THEN p.category ELSE e.category END,
-           p.note, e.at_ms, e.receiver, s.id, r.id, p.id, e.tx, s.picture, r.picture,
-           s.email, s.email_trusted, r.email, r.email_trusted, l.post, m.outcome, v.state
+    SELECT e.block, e.position, e.kind, s.name AS from_name, r.name AS to_name, e.sender, e.amount,
+           CASE WHEN p.category IN ('reward', 'reversal') THEN p.category ELSE e.category END AS category,
+           p.note, e.at_ms, e.receiver, s.id AS from_id, r.id AS to_id, p.id AS payment, e.tx, s.picture AS from_picture, r.picture AS to_picture,
+           s.email AS from_email, s.email_trusted AS from_trusted, r.email AS to_email, r.email_trusted AS to_trusted, l.post, m.outcome, v.state
     FROM (SELECT * FROM ({}) pages ORDER BY block DESC, position DESC LIMIT $5) e
     LEFT JOIN people s ON s.address = e.sender
     LEFT JOIN people r ON r.address = e.receiver
@@ -76,37 +76,37 @@ Outcome<int64_t> first_block_at(sql::Database& database, int64_t time_ms) {
     TRY(const auto rows,
         database.run("SELECT block FROM entries WHERE at_ms >= $1 ORDER BY at_ms, block LIMIT 1",
                      {time_ms}));
-    return rows.empty() ? INT64_MAX : rows[0].number(0);
+    return rows.empty() ? INT64_MAX : rows[0].number();
 }
 
 Entry entry_of(const sql::Row& row, const std::string& own_address) {
     static const std::string NOBODY = to_hex0x(Address{});
-    const auto name_in = [&](size_t name, size_t email) {
-        return colleague_name({.name = row.text(name),
-                               .email = row.text(email),
-                               .email_trusted = row.number(email + 1) != 0});
+    const auto name_of = [&](const std::string& side) {
+        return colleague_name({.name = row.text(side + "_name"),
+                               .email = row.text(side + "_email"),
+                               .email_trusted = row.flag(side + "_trusted")});
     };
-    const bool burn = row.text(10) == NOBODY;
-    const bool is_post = row.text(2) == "bonus" && row.text(7) != REACTION_CATEGORY;
-    return {.cursor = fmt::format("{}.{}", row.number(0), row.number(1)),
-            .kind = row.text(2),
+    const bool burn = row.text("receiver") == NOBODY;
+    const bool is_post = row.text("kind") == "bonus" && row.text("category") != REACTION_CATEGORY;
+    return {.cursor = fmt::format("{}.{}", row.number("block"), row.number("position")),
+            .kind = row.text("kind"),
             .type = burn                    ? "burn"
-                    : row.text(5) == NOBODY ? "mint"
-                                            : row.text(2),
-            .payment_id = row.text(13),
-            .transaction = row.text(14),
-            .from = {.id = row.text(11), .address = row.text(5), .picture = row.text(15)},
-            .to = {.id = row.text(12), .address = row.text(10), .picture = row.text(16)},
-            .sender = name_in(3, 17),
-            .receiver = burn ? "Treasury" : name_in(4, 19),
-            .outgoing = row.text(5) == own_address,
-            .amount = uint256::parse(row.text(6)).value_or(uint256{}),
-            .category = row.text(7),
-            .note = row.text(8),
-            .at_ms = static_cast<uint64_t>(row.number(9)),
-            .post = is_post && row.text(21).empty() ? post_id_of(row.text(14)) : row.text(21),
-            .hidden = is_post && row.text(22) == "hidden",
-            .reversed = row.text(23) == "done"};
+                    : row.text("sender") == NOBODY ? "mint"
+                                            : row.text("kind"),
+            .payment_id = row.text("payment"),
+            .transaction = row.text("tx"),
+            .from = {.id = row.text("from_id"), .address = row.text("sender"), .picture = row.text("from_picture")},
+            .to = {.id = row.text("to_id"), .address = row.text("receiver"), .picture = row.text("to_picture")},
+            .sender = name_of("from"),
+            .receiver = burn ? "Treasury" : name_of("to"),
+            .outgoing = row.text("sender") == own_address,
+            .amount = row.amount("amount"),
+            .category = row.text("category"),
+            .note = row.text("note"),
+            .at_ms = row.natural("at_ms"),
+            .post = is_post && row.text("post").empty() ? post_id_of(row.text("tx")) : row.text("post"),
+            .hidden = is_post && row.text("outcome") == "hidden",
+            .reversed = row.text("state") == "done"};
 }
 
 /// Returns the values $1 to $6 of SELECT_PAGE.
@@ -148,7 +148,7 @@ Outcome<std::string> counterpart_condition(sql::Database& database, const Histor
                                 const sql::Value& address) -> Outcome<int64_t> {
         TRY(const auto rows, database.run(fmt::format(SELECT_THOUSANDTH, column, ENTRY_TYPE),
                                           {address, static_cast<int64_t>(part.type), values[2]}));
-        return rows.empty() ? -1 : rows[0].number(0);
+        return rows.empty() ? -1 : rows[0].number();
     };
     TRY(const int64_t own, thousandth(part.own_column, values[6]));
     TRY(const int64_t other, thousandth(part.other_column, values[7]));
@@ -216,7 +216,7 @@ Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& ca
         std::ranges::move(rows, std::back_inserter(all));
     }
     std::ranges::sort(all, std::greater{},
-                      [](const sql::Row& row) { return std::pair(row.number(0), row.number(1)); });
+                      [](const sql::Row& row) { return std::pair(row.number("block"), row.number("position")); });
     all.erase(all.begin() + std::min(std::ssize(all), limit), all.end());
     return entries_of(all, address);
 }

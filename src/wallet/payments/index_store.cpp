@@ -12,10 +12,10 @@ namespace {
 constexpr int64_t ENTRIES_PER_READ = 20'000;
 
 constexpr std::string_view SELECT_POSITION = R"(
-    SELECT m.value, (SELECT value FROM marks WHERE name = $2),
-           (SELECT hash FROM checkpoints WHERE block = CAST(m.value AS BIGINT) - 1),
-           (SELECT max(block) FROM checkpoints),
-           (SELECT hash FROM checkpoints ORDER BY block DESC LIMIT 1)
+    SELECT m.value, (SELECT value FROM marks WHERE name = $2) AS balances,
+           (SELECT hash FROM checkpoints WHERE block = CAST(m.value AS BIGINT) - 1) AS last_hash,
+           (SELECT max(block) FROM checkpoints) AS newest_block,
+           (SELECT hash FROM checkpoints ORDER BY block DESC LIMIT 1) AS newest_hash
     FROM marks m WHERE m.name = $1)";
 
 constexpr std::string_view INSERT_ENTRY = R"(
@@ -59,7 +59,7 @@ uint64_t block_number_in(const std::string& text) {
 Outcome<uint64_t> lock_index(sql::Database& database) {
     TRY(const auto rows, database.run(database.locking("SELECT value FROM marks WHERE name = $1"),
                                       {std::string(NEXT_EVENT_BLOCK_KEY)}));
-    return rows.empty() ? 0 : block_number_in(rows[0].text(0));
+    return rows.empty() ? 0 : block_number_in(rows[0].text());
 }
 
 /// Lets the statements of the current transaction take as long as a large table requires.
@@ -82,7 +82,7 @@ Outcome<void> apply_changes(sql::Database& database, const BalanceChanges& chang
     for (const auto& [address, change] : changes) {
         const uint256 amount =
             change + (stored[i].empty() ? uint256{}
-                                        : uint256::parse(stored[i][0].text(0)).value_or(uint256{}));
+                                        : stored[i][0].amount());
         const bool holds_coins = !amount.is_zero() && address != ZERO_ADDRESS;
         rows[i].emplace_back(amount.to_decimal());
         rows[i++].emplace_back(int64_t{holds_coins ? 1 : 0});
@@ -148,13 +148,13 @@ Outcome<IndexPosition> read_index_position(sql::Database& database, const Coin& 
         return IndexPosition{.next = coin.first_block};
     }
     const sql::Row& row = rows[0];
-    IndexPosition out{.next = block_number_in(row.text(0)),
-                      .balances_current = row.text(0) == row.text(1)};
-    if (const auto hash = fixed_from_hex<32>(row.text(2))) {
+    IndexPosition out{.next = block_number_in(row.text("value")),
+                      .balances_current = row.text("value") == row.text("balances")};
+    if (const auto hash = fixed_from_hex<32>(row.text("last_hash"))) {
         out.checkpoints.push_back({.block = out.next - 1, .hash = *hash});
     }
-    const auto latest = static_cast<uint64_t>(row.number(3));
-    if (const auto hash = fixed_from_hex<32>(row.text(4)); hash && latest >= out.next) {
+    const auto latest = row.natural("newest_block");
+    if (const auto hash = fixed_from_hex<32>(row.text("newest_hash")); hash && latest >= out.next) {
         out.checkpoints.push_back({.block = latest, .hash = *hash});
     }
     return out;
@@ -167,8 +167,8 @@ Outcome<std::optional<Checkpoint>> find_checkpoint(sql::Database& database, uint
             {static_cast<int64_t>(block)}));
     return rows.empty() ? std::nullopt
                         : std::optional(Checkpoint{
-                              .block = static_cast<uint64_t>(rows[0].number(0)),
-                              .hash = fixed_from_hex<32>(rows[0].text(1)).value_or(Hash{})});
+                              .block = rows[0].natural("block"),
+                              .hash = rows[0].hash("hash")});
 }
 
 Outcome<void> store_checkpoint(sql::Database& database, const Checkpoint& checkpoint) {
@@ -217,10 +217,10 @@ Outcome<void> rebuild_balances(sql::Database& database, const Coin& coin) {
                 break;
             }
             for (const sql::Row& row : rows) {
-                add_movement(balances, row.text(2), row.text(3),
-                             uint256::parse(row.text(4)).value_or(uint256{}));
+                add_movement(balances, row.text("sender"), row.text("receiver"),
+                             row.amount("amount"));
             }
-            after = {rows.back().number(0), rows.back().number(1)};
+            after = {rows.back().number("block"), rows.back().number("position")};
         }
         TRY_VOID(database.run("DELETE FROM balances"));
         TRY_VOID(apply_changes(database, balances));
@@ -243,7 +243,7 @@ Outcome<size_t> rewind_index(sql::Database& database, uint64_t first_lost) {
                 "SELECT max(replay) FROM payments WHERE state = 'sending' AND replay > 0"));
         TRY(const auto reopened, database.run("UPDATE payments SET state = 'sending', replay = $2 "
                                               "WHERE state = 'done' AND block >= $1 RETURNING 1",
-                                              {first, latest[0].number(0) + 1}));
+                                              {first, latest[0].number() + 1}));
         TRY_VOID(write_metadata(database, NEXT_EVENT_BLOCK_KEY,
                                 std::to_string(std::min(next, first_lost))));
         TRY_VOID(write_metadata(database, BALANCES_BLOCK_KEY, ""));
@@ -259,7 +259,7 @@ Outcome<std::optional<uint256>> read_indexed_balance(sql::Database& database, co
     }
     TRY(const auto rows,
         database.run("SELECT amount FROM balances WHERE address = $1", {to_hex0x(address)}));
-    return rows.empty() ? std::optional(uint256{}) : uint256::parse(rows[0].text(0));
+    return rows.empty() ? std::optional(uint256{}) : uint256::parse(rows[0].text());
 }
 
 }  // namespace otento::payments

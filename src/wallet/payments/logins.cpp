@@ -65,11 +65,11 @@ Outcome<std::optional<Login>> find_login(sql::Database& database, const UserProf
     }
     return std::optional(
         Login{.user = user_from_row(rows[0]),
-              .group_role = role_from(rows[0].text(USER_COLUMN_COUNT)).value_or(Role::user),
-              .rehired = rows[0].number(USER_COLUMN_COUNT + 1) != 0,
-              .email_unconfirmed = rows[0].number(USER_COLUMN_COUNT + 2) != 0,
-              .claims_s = rows[0].number(USER_COLUMN_COUNT + 3),
-              .role_confirmed_ms = rows[0].number(USER_COLUMN_COUNT + 4)});
+              .group_role = role_from(rows[0].text("group_role")).value_or(Role::user),
+              .rehired = rows[0].flag("rehired"),
+              .email_unconfirmed = rows[0].flag("email_unconfirmed"),
+              .claims_s = rows[0].number("claims_s"),
+              .role_confirmed_ms = rows[0].number("role_confirmed_ms")});
 }
 
 /// Normalizes the name and the address. An address that the provider spells with full-width

@@ -52,12 +52,12 @@ constexpr std::string_view DUE_SWEEP = R"(, s.merged_ms
     WHERE s.due_ms <= $1 ORDER BY s.due_ms LIMIT 1)";
 
 constexpr std::string_view COUNT_OWN_PAYMENTS = R"(
-    SELECT count(*), count(CASE WHEN state = 'sending' THEN 1 END) FROM payments WHERE person = $1)";
+    SELECT count(*) AS payments, count(CASE WHEN state = 'sending' THEN 1 END) AS pending FROM payments WHERE person = $1)";
 
 Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, const Coin& coin,
                               const User& duplicate, const TransferableBalance& balance_of) {
     TRY(const auto counts, database.run(COUNT_OWN_PAYMENTS, {duplicate.id}));
-    if (counts[0].number(1) != 0) {
+    if (counts[0].flag("pending")) {
         return {};
     }
     TRY(const uint256 balance, balance_of(duplicate.address));
@@ -65,7 +65,7 @@ Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, 
     PaymentRequest request{.users = {duplicate.merged_into},
                            .amount = balance,
                            .note = "Balance of a merged account",
-                           .idempotency_key = fmt::format("merge sweep {}", counts[0].number(0))};
+                           .idempotency_key = fmt::format("merge sweep {}", counts[0].number("payments"))};
     for (int halvings = 0; !request.amount.is_zero(); ++halvings) {
         const auto payment = create_payment(database, signer, coin, duplicate, request, balance);
         if (payment || payment.error().code == IDEMPOTENCY_KEY_REUSED) {
@@ -156,7 +156,7 @@ Outcome<bool> sweep_merged_accounts(sql::Database& database, custody::Signer& si
         return false;
     }
     const User duplicate = user_from_row(rows[0]);
-    const int64_t interval_ms = std::clamp((now - rows[0].number(USER_COLUMN_COUNT)) / 4,
+    const int64_t interval_ms = std::clamp((now - rows[0].number("merged_ms")) / 4,
                                            SWEEP_INTERVAL_MIN_MS, SWEEP_INTERVAL_MAX_MS);
     TRY_VOID(database.run("UPDATE merge_sweeps SET due_ms = $2 WHERE person = $1",
                           {duplicate.id, now + interval_ms}));

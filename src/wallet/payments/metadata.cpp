@@ -28,7 +28,7 @@ uint64_t to_number(const std::string& text) {
 
 Outcome<std::string> read_metadata(sql::Database& database, const std::string& name) {
     TRY(const auto rows, database.run("SELECT value FROM marks WHERE name = $1", {name}));
-    return rows.empty() ? std::string() : rows[0].text(0);
+    return rows.empty() ? std::string() : rows[0].text();
 }
 
 Outcome<void> write_metadata(sql::Database& database, const std::string& name,

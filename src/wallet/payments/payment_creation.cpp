@@ -119,13 +119,13 @@ struct Outstanding {
 Outstanding outstanding_of(const std::vector<sql::Row>& rows) {
     Outstanding out;
     for (const sql::Row& row : rows) {
-        const uint256 amount = uint256::parse(row.text(1)).value_or(uint256{});
-        if (row.text(0) == "balance") {
+        const uint256 amount = row.amount("amount");
+        if (row.text("kind") == "balance") {
             out.indexed_balance = amount;
             continue;
         }
         ++out.count;
-        if (row.text(0) == to_string(Kind::transfer)) {
+        if (row.text("kind") == to_string(Kind::transfer)) {
             out.transferred = out.transferred + amount;
         }
     }
@@ -236,8 +236,8 @@ class PaymentBatch {
         auto rows = found[recipients].begin();
         for (auto& [id, recipient] : recipients_) {
             for (const sql::Row& row : *rows++) {
-                recipient = {.address = fixed_from_hex<20>(row.text(0)).value_or(Address{}),
-                             .active = row.number(1) != 0};
+                recipient = {.address = row.address("address"),
+                             .active = row.flag("active")};
             }
         }
         rows = found[funds].begin();
@@ -257,14 +257,14 @@ class PaymentBatch {
             Draft& draft = *drafts[i];
             const auto others = draft.request().shared_by_admins ? std::span(*next_shared++)
                                                                  : std::span<const sql::Row>();
-            if (!own[i].empty() && own[i][0].text(REQUEST_HASH_COLUMN) != draft.hash) {
+            if (!own[i].empty() && own[i][0].text("wish") != draft.hash) {
                 draft.result = Err(idempotency_key_reused());
             } else if (!own[i].empty()) {
                 draft.result = CreatedPayment{.payment = payment_of(own[i][0])};
             } else {
                 for (const sql::Row& row : others) {
                     draft.salt = draft.hash;
-                    if (row.text(REQUEST_HASH_COLUMN) == draft.hash) {
+                    if (row.text("wish") == draft.hash) {
                         draft.result = CreatedPayment{.payment = payment_of(row)};
                     }
                 }

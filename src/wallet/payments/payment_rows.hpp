@@ -9,8 +9,6 @@ namespace otento::payments {
 inline constexpr std::string_view SELECT_PAYMENT =
     "SELECT id, person, kind, receiver, amount, category, note, state, failure, tx, block, "
     "created_ms, wish FROM payments WHERE ";
-/// The index of the request hash in a row of SELECT_PAYMENT.
-inline constexpr size_t REQUEST_HASH_COLUMN = 12;
 
 /// Returns the payment in a row of SELECT_PAYMENT.
 [[nodiscard]] Payment payment_of(const sql::Row& row);

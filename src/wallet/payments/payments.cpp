@@ -26,20 +26,20 @@ T enum_from(const std::array<std::string_view, N>& names, const std::string& tex
 }  // namespace
 
 Payment payment_of(const sql::Row& row) {
-    const auto state = enum_from<Payment::State>(STATES, row.text(7));
-    return {.id = row.text(0),
-            .user = row.text(1),
-            .kind = enum_from<Kind>(KINDS, row.text(2)),
-            .receiver = row.text(3),
-            .amount = uint256::parse(row.text(4)).value_or(uint256{}),
-            .category = row.text(5),
-            .note = row.text(6),
+    const auto state = enum_from<Payment::State>(STATES, row.text("state"));
+    return {.id = row.text("id"),
+            .user = row.text("person"),
+            .kind = enum_from<Kind>(KINDS, row.text("kind")),
+            .receiver = row.text("receiver"),
+            .amount = row.amount("amount"),
+            .category = row.text("category"),
+            .note = row.text("note"),
             .state = state,
-            .failure = row.text(8),
-            .transaction = fixed_from_hex<32>(row.text(9)).value_or(Hash{}),
+            .failure = row.text("failure"),
+            .transaction = row.hash("tx"),
             // A payment that a ledger restore undid keeps its old block for ordering.
-            .block = state == Payment::State::sending ? 0 : static_cast<uint64_t>(row.number(10)),
-            .created_ms = static_cast<uint64_t>(row.number(11))};
+            .block = state == Payment::State::sending ? 0 : row.natural("block"),
+            .created_ms = row.natural("created_ms")};
 }
 
 // The hash is stored in the column `wish`, so its input format must not change.
@@ -85,9 +85,9 @@ Outcome<std::vector<SigningAccount>> lock_accounts(sql::Database& database,
                              "cannot sign the payment's transaction: the account that sends it is "
                              "missing from the database; check the database for lost rows"));
         }
-        out.push_back({.address = fixed_from_hex<20>(rows[0].text(0)).value_or(Address{}),
-                       .stored_key = rows[0].text(1),
-                       .nonce = rows[0].number(2)});
+        out.push_back({.address = rows[0].address("address"),
+                       .stored_key = rows[0].text("sealed_key"),
+                       .nonce = rows[0].number("nonce")});
     }
     return out;
 }
@@ -104,7 +104,7 @@ Outcome<std::optional<Payment>> find_by_idempotency_key(sql::Database& database,
                                                         const PaymentRequest& request) {
     TRY(auto rows, database.run("SELECT id, wish FROM payments WHERE person = $1 AND once = $2",
                                 {caller.id, request.idempotency_key}));
-    if (!rows.empty() && rows[0].text(1) != request_hash(request)) {
+    if (!rows.empty() && rows[0].text("wish") != request_hash(request)) {
         return Err(idempotency_key_reused());
     }
     if (rows.empty() && request.shared_by_admins) {
@@ -112,7 +112,7 @@ Outcome<std::optional<Payment>> find_by_idempotency_key(sql::Database& database,
                       "SELECT id FROM payments WHERE signer = 'office' AND once = $1 AND wish = $2",
                       {request.idempotency_key, request_hash(request)}));
     }
-    return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text(0));
+    return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text());
 }
 
 Outcome<std::optional<Payment>> find_payment(sql::Database& database, const std::string& id) {
@@ -140,9 +140,9 @@ Outcome<void> record_send_error(sql::Database& database, const std::string& id,
 
 Outcome<Backlog> read_backlog(sql::Database& database) {
     TRY(const auto rows,
-        database.run("SELECT count(*), min(created_ms) FROM payments WHERE state = 'sending'"));
-    const auto count = static_cast<uint64_t>(rows[0].number(0));
-    const auto oldest_ms = static_cast<uint64_t>(rows[0].number(1));
+        database.run("SELECT count(*) AS pending, min(created_ms) AS oldest_ms FROM payments WHERE state = 'sending'"));
+    const auto count = rows[0].natural("pending");
+    const auto oldest_ms = rows[0].natural("oldest_ms");
     return Backlog{.count = count,
                    .oldest_age_ms = count == 0 ? 0 : std::max(now_ms(), oldest_ms) - oldest_ms};
 }
@@ -150,7 +150,7 @@ Outcome<Backlog> read_backlog(sql::Database& database) {
 Outcome<std::string> read_backlog_error(sql::Database& database) {
     TRY(const auto rows, database.run("SELECT failure FROM payments WHERE state = 'sending' AND "
                                       "failure <> '' ORDER BY created_ms LIMIT 1"));
-    return rows.empty() ? std::string() : rows[0].text(0);
+    return rows.empty() ? std::string() : rows[0].text();
 }
 
 Outcome<uint256> parse_coin_amount(const Coin& coin, std::string_view text) {

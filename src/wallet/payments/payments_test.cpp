@@ -221,7 +221,7 @@ TEST_F(PaymentsTest, keeps_the_tables_and_columns_of_schema_version_1) {
     for (const auto& [table, columns] : expected) {
         const auto found =
             *database->run("SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {table});
-        EXPECT_EQ(found[0].text(0).substr(0, columns.size()), columns) << table;
+        EXPECT_EQ(found[0].text().substr(0, columns.size()), columns) << table;
     }
     ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "3"));
     EXPECT_FALSE(prepare_tables(*database));

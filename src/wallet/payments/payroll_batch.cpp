@@ -20,8 +20,8 @@ constexpr std::array<std::string_view, 7> LINE_STATES{"invalid", "skipped", "rea
                                                       "done",    "failed",  "removed"};
 
 constexpr std::string_view SELECT_BATCHES = R"(
-    SELECT b.id, b.name, b.upload, b.previous_upload, b.message, p.name, b.people, b.total,
-           b.problems, b.at_ms, (SELECT max(q.id) FROM proposals q WHERE q.receiver = b.id)
+    SELECT b.id, b.name, b.upload, b.previous_upload, b.message, p.name AS uploader, b.people, b.total,
+           b.problems, b.at_ms, (SELECT max(q.id) FROM proposals q WHERE q.receiver = b.id) AS proposal
     FROM payroll_batches b LEFT JOIN people p ON p.id = b.person )";
 
 constexpr std::string_view SELECT_PAYROLL_LINES = R"(
@@ -30,8 +30,8 @@ constexpr std::string_view SELECT_PAYROLL_LINES = R"(
 
 // Every attempt to pay a person in a batch, including those of releases without batches.
 constexpr std::string_view SELECT_ATTEMPTS = R"(
-    SELECT o.person, coalesce(p.amount, o.amount), coalesce(p.state, o.state),
-           coalesce(p.failure, o.failure), p.tx, r.approved, o.attempt
+    SELECT o.person, coalesce(p.amount, o.amount) AS amount, coalesce(p.state, o.state) AS state,
+           coalesce(p.failure, o.failure) AS failure, p.tx, r.approved, o.attempt
     FROM payroll_runs r JOIN admin_operations o ON o.event = r.event
     LEFT JOIN payments p ON p.id = o.payment
     WHERE r.batch = $1
@@ -41,17 +41,17 @@ constexpr std::string_view SELECT_ATTEMPTS = R"(
     WHERE l.prefix = lower($2))";
 
 PayrollBatch batch_of(const sql::Row& row) {
-    return {.id = row.text(0),
-            .name = row.text(1),
-            .upload = row.text(2),
-            .previous_upload = row.text(3),
-            .message = row.text(4),
-            .uploader_name = row.text(5),
-            .people = static_cast<uint64_t>(row.number(6)),
-            .total = stored_amount(row.text(7)),
-            .problems = static_cast<uint64_t>(row.number(8)),
-            .uploaded_ms = static_cast<uint64_t>(row.number(9)),
-            .proposal_id = row.text(10)};
+    return {.id = row.text("id"),
+            .name = row.text("name"),
+            .upload = row.text("upload"),
+            .previous_upload = row.text("previous_upload"),
+            .message = row.text("message"),
+            .uploader_name = row.text("uploader"),
+            .people = row.natural("people"),
+            .total = row.amount("total"),
+            .problems = row.natural("problems"),
+            .uploaded_ms = row.natural("at_ms"),
+            .proposal_id = row.text("proposal")};
 }
 
 /// Sets the state of each batch from the operations of its runs.
@@ -67,7 +67,7 @@ Outcome<std::vector<PayrollBatch>> with_progress(sql::Database& database,
                          "WHERE batch = $1 ORDER BY at_ms",
                          {out.back().id}));
         if (!runs.back().empty()) {
-            since_ms = std::min(since_ms, static_cast<uint64_t>(runs.back().front().number(2)));
+            since_ms = std::min(since_ms, runs.back().front().natural("at_ms"));
         }
     }
     TRY(auto unconfirmed, unconfirmed_operations(database, since_ms));
@@ -75,9 +75,9 @@ Outcome<std::vector<PayrollBatch>> with_progress(sql::Database& database,
         using enum PayrollBatch::State;
         PayrollBatch& batch = out[i];
         for (const sql::Row& run : runs[i]) {
-            batch.pending += unconfirmed[run.text(0)].pending;
+            batch.pending += unconfirmed[run.text("event")].pending;
         }
-        batch.is_confirmed = !runs[i].empty() && runs[i].back().text(1) == batch.upload;
+        batch.is_confirmed = !runs[i].empty() && runs[i].back().text("upload") == batch.upload;
         if (batch.pending > 0) {
             batch.state = sending;
         } else if (batch.problems > 0) {
@@ -90,7 +90,7 @@ Outcome<std::vector<PayrollBatch>> with_progress(sql::Database& database,
             // Only the lines show what a later run or upload has left to pay, and whether a ledger
             // restore has removed a payment that the database lacks.
             const auto may_be_incomplete = [&](const sql::Row& run) {
-                return unconfirmed[run.text(0)].failed > 0 || run.number(3) != 0;
+                return unconfirmed[run.text("event")].failed > 0 || run.flag("recovered");
             };
             batch.state = done;
             if (!batch.is_confirmed || std::ranges::any_of(runs[i], may_be_incomplete)) {
@@ -109,12 +109,12 @@ Outcome<std::vector<PayrollLine>> read_upload(sql::Database& database, const std
     std::vector<PayrollLine> out;
     out.reserve(rows.size());
     for (const sql::Row& row : rows) {
-        out.push_back({.line = static_cast<uint64_t>(row.number(0)),
-                       .user_id = row.text(1),
-                       .email = row.text(2),
-                       .amount = stored_amount(row.text(3)),
-                       .summed = static_cast<uint64_t>(row.number(4)),
-                       .problem = row.text(5)});
+        out.push_back({.line = row.natural("line"),
+                       .user_id = row.text("person"),
+                       .email = row.text("email"),
+                       .amount = row.amount("amount"),
+                       .summed = row.natural("summed"),
+                       .problem = row.text("problem")});
     }
     return out;
 }
@@ -125,7 +125,7 @@ class PayrollComparison {
     /// @param merges  Rows with the ID of a merged duplicate and that of the account that was kept.
     explicit PayrollComparison(const std::vector<sql::Row>& merges) {
         for (const sql::Row& row : merges) {
-            kept_account_.emplace(row.text(0), row.text(1));
+            kept_account_.emplace(row.text("id"), row.text("merged_into"));
         }
     }
 
@@ -156,21 +156,21 @@ class PayrollComparison {
     /// Adds a row of SELECT_ATTEMPTS.
     void add_attempt(const sql::Row& row) {
         using enum PayrollResult::State;
-        PayrollResult& result = result_of(row.text(0));
-        const uint256 amount = stored_amount(row.text(1));
-        const auto attempt = static_cast<uint64_t>(row.number(6));
+        PayrollResult& result = result_of(row.text("person"));
+        const uint256 amount = row.amount("amount");
+        const auto attempt = row.natural("attempt");
         const bool is_latest = attempt >= result.attempts;
         result.attempts = std::max(result.attempts, attempt);
-        if (row.text(2) != "failed") {
-            result.state = row.text(2) == "done" && result.state != sending ? done : sending;
+        if (row.text("state") != "failed") {
+            result.state = row.text("state") == "done" && result.state != sending ? done : sending;
             result.paid = result.paid + amount;
-            result.failure = row.text(3);
-            result.transaction = row.text(4);
+            result.failure = row.text("failure");
+            result.transaction = row.text("tx");
         } else if (result.is_due()) {
             result.state = failed;
-            result.failure = is_latest ? row.text(3) : result.failure;
+            result.failure = is_latest ? row.text("failure") : result.failure;
             result.is_approved =
-                result.is_approved || (row.number(5) != 0 && amount == result.amount);
+                result.is_approved || (row.flag("approved") && amount == result.amount);
         }
     }
 

@@ -32,12 +32,12 @@ constexpr std::string_view COUNT_LINES_FOR_PAYROLL_KEY = R"(
 
 // A new allowance replaces the current one, so it also covers what earlier runs have left to pay.
 constexpr std::string_view SELECT_UNPAID_AMOUNTS = R"(
-    SELECT o.amount, count(*) FROM admin_operations o JOIN payroll_runs r ON r.event = o.event
+    SELECT o.amount, count(*) AS lines FROM admin_operations o JOIN payroll_runs r ON r.event = o.event
     WHERE o.state <> 'created' AND o.state = 'queued'
       AND (r.event = $1 OR r.allowance NOT IN ('', 'none'))
     GROUP BY o.amount
     UNION ALL
-    SELECT amount, count(*) FROM payments WHERE state = 'sending' AND signer = 'payroll'
+    SELECT amount, count(*) AS lines FROM payments WHERE state = 'sending' AND signer = 'payroll'
     GROUP BY amount)";
 
 constexpr std::string_view SELECT_IDLE_PAYROLL_KEY = R"(
@@ -73,13 +73,13 @@ Outcome<std::string> create_run_allowance(sql::Database& database, custody::Sign
                                           const Coin& coin, const std::string& event_id,
                                           uint32_t lines_min) {
     TRY(const auto lines, database.run(COUNT_LINES_FOR_PAYROLL_KEY, {event_id}));
-    if (lines_min == 0 || lines[0].number(0) < lines_min) {
+    if (lines_min == 0 || lines[0].number() < lines_min) {
         return std::string(NO_ALLOWANCE);
     }
     TRY(const auto amounts, database.run(SELECT_UNPAID_AMOUNTS, {event_id}));
     uint256 total;
     for (const sql::Row& row : amounts) {
-        total = total + stored_amount(row.text(0)) * uint256(static_cast<uint64_t>(row.number(1)));
+        total = total + row.amount("amount") * uint256(row.natural("lines"));
     }
     const auto payment = set_mint_allowance(database, signer, coin, total, event_id);
     if (!payment && payment.error().code != SIGNING_POLICY_VIOLATION) {
@@ -103,14 +103,14 @@ Outcome<LineSigner> choose_line_signer(sql::Database& database, custody::Signer&
                                        uint32_t lines_min) {
     TRY(auto run, database.run(SELECT_RUN_ALLOWANCE, {event_id}));
     // Switching the payroll key off also affects a run that has begun.
-    if (run[0].text(0).empty() || (lines_min == 0 && run[0].text(0) != NO_ALLOWANCE)) {
+    if (run[0].text("allowance").empty() || (lines_min == 0 && run[0].text("allowance") != NO_ALLOWANCE)) {
         TRY(const std::string allowance,
             create_run_allowance(database, signer, coin, event_id, lines_min));
         TRY_VOID(database.run("UPDATE payroll_runs SET allowance = $2 WHERE event = $1",
                               {event_id, allowance}));
         TRY(run, database.run(SELECT_RUN_ALLOWANCE, {event_id}));
     }
-    const std::string state = run[0].text(1);
+    const std::string state = run[0].text("state");
     if (state == to_string(Payment::State::sending)) {
         return LineSigner::undecided;
     }
@@ -121,7 +121,7 @@ Outcome<LineSigner> choose_line_signer(sql::Database& database, custody::Signer&
 Outcome<std::optional<Address>> find_idle_payroll_key(sql::Database& database) {
     TRY(const auto rows, database.run(SELECT_IDLE_PAYROLL_KEY));
     return rows.empty() ? std::optional<Address>{}
-                        : fixed_from_hex<20>(rows[0].text(0)).value_or(Address{});
+                        : rows[0].address("address");
 }
 
 Outcome<void> revoke_mint_allowance(sql::Database& database, custody::Signer& signer,
@@ -131,7 +131,7 @@ Outcome<void> revoke_mint_allowance(sql::Database& database, custody::Signer& si
         if (!idle.empty()) {
             // The key's nonce distinguishes the payrolls of one minute.
             const std::string id =
-                fmt::format("revocation {} {}", now_ms() / REVOCATION_RETRY_MS, idle[0].number(1));
+                fmt::format("revocation {} {}", now_ms() / REVOCATION_RETRY_MS, idle[0].number("nonce"));
             TRY_VOID(set_mint_allowance(database, signer, coin, {}, id));
         }
         return {};

@@ -29,7 +29,7 @@ class PayrollKeyTest : public AdminFixture {
             "nonce");
         std::string out;
         for (const sql::Row& row : *rows) {
-            out += (out.empty() ? "" : "|") + row.text(0) + " " + row.text(1) + " " + row.text(2);
+            out += (out.empty() ? "" : "|") + row.text("signer") + " " + row.text("kind") + " " + row.text("amount");
         }
         return out;
     }
@@ -66,7 +66,7 @@ TEST_F(PayrollKeyTest, can_be_switched_off_during_a_run) {
     confirm("May");
     run_queue();
     settle();
-    const std::string event = database->run("SELECT event FROM payroll_runs")->front().text(0);
+    const std::string event = database->run("SELECT event FROM payroll_runs")->front().text();
     EXPECT_FALSE(*find_idle_payroll_key(*database));
     EXPECT_EQ(*choose_line_signer(*database, signer, coin, event, 0), LineSigner::treasury);
     ASSERT_TRUE(revoke_mint_allowance(*database, signer, coin));

@@ -52,12 +52,12 @@ struct LineOutcome {
 /// Returns the request for a row of SELECT_QUEUED_LINES in a row of SELECT_NEXT_RUN.
 PaymentRequest request_for_line(const sql::Row& run, const sql::Row& line) {
     PaymentRequest out =
-        payroll_request(run.text(1), line.text(1), static_cast<uint64_t>(line.number(3)));
-    if (!line.text(4).empty()) {
-        out.users = {line.text(4)};  // The account has been merged since the line was queued.
+        payroll_request(run.text("batch"), line.text("person"), line.natural("attempt"));
+    if (!line.text("merged_into").empty()) {
+        out.users = {line.text("merged_into")};  // The account has been merged since the line was queued.
     }
-    out.amount = stored_amount(line.text(2));
-    out.note = run.text(2);
+    out.amount = line.amount("amount");
+    out.note = run.text("message");
     return out;
 }
 
@@ -105,15 +105,15 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
     }
     const sql::Row& run = runs[0];
     // The run was authorized when it was confirmed, whatever role its administrator has now.
-    const User admin{.id = run.text(3), .role = Role::admin};
+    const User admin{.id = run.text("person"), .role = Role::admin};
     return transact_as_admin(database, [&]() -> Outcome<bool> {
         TRY(const auto lines,
-            database.run(SELECT_QUEUED_LINES, {run.text(0), LINES_PER_TRANSACTION}));
+            database.run(SELECT_QUEUED_LINES, {run.text("event"), LINES_PER_TRANSACTION}));
         if (lines.empty()) {
             return true;  // Another instance has finished this run.
         }
         TRY(const LineSigner key,
-            choose_line_signer(database, signer, coin, run.text(0), payroll_key_lines));
+            choose_line_signer(database, signer, coin, run.text("event"), payroll_key_lines));
         if (key == LineSigner::undecided) {
             return false;
         }
@@ -135,7 +135,7 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
                 std::span(requests).subspan(first, std::min(count, requests.size() - first));
             TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, part));
             for (size_t i = 0; i < outcomes.size(); ++i) {
-                operations.push_back({.position = static_cast<uint64_t>(lines[first + i].number(0)),
+                operations.push_back({.position = static_cast<uint64_t>(lines[first + i].number("position")),
                                       .payment_id = outcomes[i].payment_id,
                                       .failure = outcomes[i].failure});
             }
@@ -143,7 +143,7 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
             const uint64_t left_ms = limit_ms - std::min(spent_ms, limit_ms);
             count = operations.size() * left_ms / spent_ms;
         } while (operations.size() < requests.size() && count != 0);
-        TRY_VOID(store_operations(database, run.text(0), operations));
+        TRY_VOID(store_operations(database, run.text("event"), operations));
         return true;
     });
 }
@@ -151,7 +151,7 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
 Outcome<uint64_t> count_queued_lines(sql::Database& database) {
     TRY(const auto rows, database.run("SELECT count(*) FROM admin_operations "
                                       "WHERE state <> 'created' AND state = 'queued'"));
-    return static_cast<uint64_t>(rows[0].number(0));
+    return rows[0].natural();
 }
 
 Outcome<bool> is_payroll_pending(sql::Database& database, const std::string& batch_id) {

@@ -45,10 +45,10 @@ Outcome<void> add_lost_payments(sql::Database& database, const std::string& batc
     std::vector<ContractCall> calls;
     std::vector<PayrollResult*> owners;
     for (const sql::Row& account : accounts) {
-        const auto owner = due.find(account.text(account.text(2).empty() ? 0 : 2));
+        const auto owner = due.find(account.text(account.text("merged_into").empty() ? 0 : 2));
         if (owner != due.end()) {
-            const Address address = fixed_from_hex<20>(account.text(1)).value_or(Address{});
-            const PaymentRequest request = payroll_request(batch_id, account.text(0), 1);
+            const Address address = account.address("address");
+            const PaymentRequest request = payroll_request(batch_id, account.text("id"), 1);
             calls.push_back(
                 {sender.address, encode_contract_call(deployed, sender, request, {address}, "")});
             owners.push_back(owner->second);

@@ -16,25 +16,25 @@ constexpr std::string_view INSERT_PROPOSAL = R"(
     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10))";
 
 constexpr std::string_view SELECT_PROPOSALS = R"(
-    SELECT q.id, q.person, p.name, q.kind, q.receiver, q.amount, q.recipients, q.note, r.name,
+    SELECT q.id, q.person, p.name AS proposer_name, q.kind, q.receiver, q.amount, q.recipients, q.note, r.name AS receiver_name,
            r.email, q.at_ms, q.description
     FROM proposals q
     LEFT JOIN people p ON p.id = q.person
     LEFT JOIN people r ON r.id = q.receiver )";
 
 Proposal proposal_of(const sql::Row& row) {
-    return {.id = row.text(0),
-            .proposer_id = row.text(1),
-            .proposer_name = row.text(2),
-            .action = {.kind = row.text(3),
-                       .user_id = row.text(4),
-                       .amount = stored_amount(row.text(5)),
-                       .recipients = static_cast<uint64_t>(row.number(6)),
-                       .note = row.text(7),
-                       .description = row.text(11)},
-            .receiver_name = row.text(8),
-            .receiver_email = row.text(9),
-            .created_ms = static_cast<uint64_t>(row.number(10))};
+    return {.id = row.text("id"),
+            .proposer_id = row.text("person"),
+            .proposer_name = row.text("proposer_name"),
+            .action = {.kind = row.text("kind"),
+                       .user_id = row.text("receiver"),
+                       .amount = row.amount("amount"),
+                       .recipients = row.natural("recipients"),
+                       .note = row.text("note"),
+                       .description = row.text("description")},
+            .receiver_name = row.text("receiver_name"),
+            .receiver_email = row.text("email"),
+            .created_ms = row.natural("at_ms")};
 }
 
 /// Returns the proposals in rows of SELECT_PROPOSALS, with their details.
@@ -44,14 +44,14 @@ Outcome<std::vector<Proposal>> proposals_in(sql::Database& database,
     sql::Executions ids;
     for (const sql::Row& row : rows) {
         out.push_back(proposal_of(row));
-        ids.push_back({row.text(0)});
+        ids.push_back({row.text("id")});
     }
     TRY(const auto details,
         database.run_each("SELECT name, value FROM proposal_details WHERE proposal = $1",
                           std::move(ids)));
     for (size_t i = 0; i < out.size(); ++i) {
         for (const sql::Row& row : details[i]) {
-            out[i].action.details.emplace(row.text(0), row.text(1));
+            out[i].action.details.emplace(row.text("name"), row.text("value"));
         }
     }
     return out;
@@ -110,7 +110,7 @@ Outcome<std::optional<Proposal>> find_proposal(sql::Database& database, const st
 Outcome<std::vector<std::string>> proposal_recipients(sql::Database& database,
                                                       const std::string& id) {
     TRY(const auto rows, database.run("SELECT recipient_ids FROM proposals WHERE id = $1", {id}));
-    const std::string text = rows.empty() ? std::string() : rows[0].text(0);
+    const std::string text = rows.empty() ? std::string() : rows[0].text();
     std::vector<std::string> out;
     for (size_t begin = 0; begin < text.size();) {
         const size_t end = std::min(text.find(' ', begin), text.size());

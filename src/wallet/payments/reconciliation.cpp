@@ -10,7 +10,7 @@ namespace {
 
 /// One statement reads everything, so that all rows describe the same block.
 constexpr std::string_view SELECT_AUDIT = R"(
-    SELECT 'next', '', value, '' FROM marks WHERE name = $1
+    SELECT 'next' AS part, '' AS address, value, '' AS owner FROM marks WHERE name = $1
     UNION ALL SELECT 'total', address, amount, '' FROM balances WHERE address = $2
     UNION ALL SELECT * FROM (
         SELECT 'page', address, amount, (SELECT name FROM people u WHERE u.address = b.address)
@@ -39,16 +39,16 @@ Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& nod
     Reconciliation out;
     uint64_t next_block = 0;
     for (const sql::Row& row : rows) {
-        const std::string part = row.text(0);
-        const uint256 number = uint256::parse(row.text(2)).value_or(uint256{});
+        const std::string part = row.text("part");
+        const uint256 number = row.amount("value");
         if (part == "next") {
             next_block = number.limbs[0];
         } else if (part == "total") {
             out.computed = uint256{} - number;
         } else {
             (part == "page" ? out.accounts : out.ownerless)
-                .push_back({.owner = row.text(3),
-                            .address = fixed_from_hex<20>(row.text(1)).value_or(Address{}),
+                .push_back({.owner = row.text("owner"),
+                            .address = row.address("address"),
                             .computed = number});
         }
     }

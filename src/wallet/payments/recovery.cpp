@@ -47,18 +47,18 @@ constexpr uint64_t RECOVERY_RETRY_MS = 60'000;
 
 Outcome<void> recover_account(sql::Database& database, custody::Signer& signer, const Coin& coin,
                               const sql::Row& claim) {
-    const User lost{.id = claim.text(0),
-                    .name = claim.text(4),
-                    .address = fixed_from_hex<20>(claim.text(1)).value_or(Address{})};
-    const uint256 balance = uint256::parse(claim.text(5)).value_or(uint256{});
-    TRY_VOID(database.run(INSERT_RECOVERED, {lost.id, lost.name, claim.text(1), claim.text(2),
+    const User lost{.id = claim.text("owner"),
+                    .name = claim.text("name"),
+                    .address = claim.address("address")};
+    const uint256 balance = claim.amount("amount");
+    TRY_VOID(database.run(INSERT_RECOVERED, {lost.id, lost.name, claim.text("address"), claim.text("sealed_key"),
                                              static_cast<int64_t>(now_ms())}));
     TRY_VOID(create_payment(database, signer, coin, lost,
-                            {.users = {claim.text(3)},
+                            {.users = {claim.text("person")},
                              .amount = balance,
                              .note = "Coins recovered after a database restore",
                              .idempotency_key = fmt::format(
-                                 "recovery {} {}", now_ms() / RECOVERY_RETRY_MS, claim.text(5))},
+                                 "recovery {} {}", now_ms() / RECOVERY_RETRY_MS, claim.text("amount"))},
                             balance));
     return {};
 }
@@ -114,7 +114,7 @@ Outcome<void> recover_lost_accounts(sql::Database& database, custody::Signer& si
                                     const Coin& coin) {
     TRY(const auto owned, database.run(SELECT_OWNED_AGAIN));
     for (const sql::Row& row : owned) {
-        TRY_VOID(database.run(CLEAR_OWNERLESS, {row.text(0)}));
+        TRY_VOID(database.run(CLEAR_OWNERLESS, {row.text()}));
     }
     TRY(const auto claims, database.run(SELECT_CLAIMED));
     Outcome<void> out;

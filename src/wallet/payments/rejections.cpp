@@ -84,10 +84,10 @@ Outcome<std::vector<Rejection>> list_rejections(sql::Database& database, int64_t
     TRY(const auto rows, database.run(SELECT_REJECTIONS, {limit}));
     std::vector<Rejection> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.description = describe_reason(row.text(0)),
-                       .user_name = row.text(1),
-                       .count = static_cast<uint64_t>(row.number(2)),
-                       .last_ms = static_cast<uint64_t>(row.number(3))});
+        out.push_back({.description = describe_reason(row.text("what")),
+                       .user_name = row.text("name"),
+                       .count = row.natural("count"),
+                       .last_ms = row.natural("last_ms")});
     }
     return out;
 }

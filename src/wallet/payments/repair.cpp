@@ -74,7 +74,7 @@ Outcome<void> reissue_for_account(const PaymentServices& services, const std::st
         database.run_each("SELECT state FROM payments WHERE tx = $1", std::move(hashes)));
     std::vector<custody::SignRequest> requests;
     for (size_t i = 0; i < current.size(); ++i) {
-        if (!current[i].empty() && current[i][0].text(0) == to_string(Payment::State::sending)) {
+        if (!current[i].empty() && current[i][0].text() == to_string(Payment::State::sending)) {
             const types::Transaction old = transaction_of(payments[i]->payment);
             payments[requests.size()] = payments[i];
             requests.push_back({.owner = owner,
@@ -210,7 +210,7 @@ Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayme
     for (uint64_t nonce = begin; nonce < end; ++nonce) {
         // The transaction uses its nonce even if it reverts.
         requests.push_back({.owner = payment.signer,
-                            .stored_key = keys[0].text(0),
+                            .stored_key = keys[0].text(),
                             .nonce = nonce,
                             .gas = gas_limit_for(0),
                             .data = is_treasury ? coin::grant_allowances({}, {})

@@ -69,7 +69,7 @@ Outcome<void> apply_migrations(sql::Database& database, std::span<const Migratio
     TRY(const auto rows, database.run("SELECT name FROM migrations"));
     std::vector<std::string> applied;
     for (const sql::Row& row : rows) {
-        applied.push_back(row.text(0));
+        applied.push_back(row.text());
         if (std::ranges::count(known, applied.back(), &Migration::name) == 0) {
             return Err(written_by_newer_release());
         }

@@ -35,11 +35,11 @@ constexpr std::string_view LIST_REPLAYS = R"(
 
 template <typename Listed>
 Listed listed_from(const sql::Row& row) {
-    return {.id = row.text(0),
-            .transaction = fixed_from_hex<32>(row.text(1)).value_or(Hash{}),
-            .signer = row.text(2),
-            .receiver = row.text(3),
-            .weight = row.text(4) == to_string(Kind::grant) ? GRANT_WEIGHT : 1};
+    return {.id = row.text("id"),
+            .transaction = row.hash("tx"),
+            .signer = row.text("signer"),
+            .receiver = row.text("receiver"),
+            .weight = row.text("kind") == to_string(Kind::grant) ? GRANT_WEIGHT : 1};
 }
 
 }  // namespace
@@ -89,7 +89,7 @@ Outcome<std::vector<Sender::Listed>> Sender::list_payments() {
         const bool full = rows.size() == WINDOW_WEIGHT;
         // The next page starts with the account that this one cuts off, unless it fills the page.
         const std::string cut =
-            full && rows.front().text(2) != rows.back().text(2) ? rows.back().text(2) : "";
+            full && rows.front().text("signer") != rows.back().text("signer") ? rows.back().text("signer") : "";
         size_t weight = 0;
         for (const sql::Row& row : rows) {
             auto one = listed_from<Listed>(row);
@@ -183,14 +183,14 @@ Outcome<std::vector<PendingPayment>> Sender::load(const std::vector<const Listed
     TRY(const auto found, services_.database.run_each(SELECT, std::move(hashes)));
     std::vector<PendingPayment> out;
     for (size_t i = 0; i < listed.size(); ++i) {
-        if (!found[i].empty() && found[i][0].text(3) == to_string(Payment::State::sending)) {
+        if (!found[i].empty() && found[i][0].text("state") == to_string(Payment::State::sending)) {
             const sql::Row& row = found[i][0];
             out.push_back({.id = listed[i]->id,
-                           .raw = row.text(0),
+                           .raw = row.text("raw"),
                            .transaction = listed[i]->transaction,
                            .signer = listed[i]->signer,
-                           .sender = fixed_from_hex<20>(row.text(2)).value_or(Address{}),
-                           .nonce = static_cast<uint64_t>(row.number(1))});
+                           .sender = row.address("address"),
+                           .nonce = row.natural("nonce")});
         }
     }
     return out;

@@ -73,7 +73,7 @@ Outcome<std::optional<Session>> find_session(sql::Database& database, std::strin
         return std::optional<Session>{};
     }
     return std::optional(
-        Session{.user = user_from_row(rows[0]), .csrf = rows[0].text(USER_COLUMN_COUNT)});
+        Session{.user = user_from_row(rows[0]), .csrf = rows[0].text("csrf")});
 }
 
 Outcome<std::string> create_token(sql::Database& database, const User& user,
@@ -92,7 +92,7 @@ Outcome<std::string> create_token(sql::Database& database, const User& user,
         TRY_VOID(lock_users(database));
         TRY(const auto count,
             database.run("SELECT count(*) FROM tokens WHERE person = $1", {user.id}));
-        if (count[0].number(0) >= TOKENS_PER_USER_MAX) {
+        if (count[0].number() >= TOKENS_PER_USER_MAX) {
             return Err(Error(TOO_MANY_TOKENS,
                              fmt::format("a user can have at most {} tokens; revoke one first",
                                          TOKENS_PER_USER_MAX)));
@@ -121,7 +121,7 @@ Outcome<std::optional<Session>> find_token(sql::Database& database, std::string_
         return std::optional<Session>{};
     }
     Session out{.user = user_from_row(rows[0])};
-    const std::string scopes = rows[0].text(USER_COLUMN_COUNT) + " ";
+    const std::string scopes = rows[0].text("scopes") + " ";
     for (size_t at = 0, end = 0; (end = scopes.find(' ', at)) != std::string::npos; at = end + 1) {
         const std::string_view scope = std::string_view(scopes).substr(at, end - at);
         out.scopes.emplace_back(scope == ADMIN_SCOPE_ALIAS ? ADMIN_SCOPE : scope);
@@ -135,10 +135,10 @@ Outcome<std::vector<Token>> list_tokens(sql::Database& database, const User& use
                                       {user.id}));
     std::vector<Token> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.name = row.text(0),
-                       .scopes = row.text(1),
-                       .created_ms = static_cast<uint64_t>(row.number(2)),
-                       .expires_ms = static_cast<uint64_t>(row.number(3))});
+        out.push_back({.name = row.text("name"),
+                       .scopes = row.text("scopes"),
+                       .created_ms = row.natural("created_ms"),
+                       .expires_ms = row.natural("expires_ms")});
     }
     return out;
 }

@@ -59,14 +59,14 @@ std::string describe_user_proposal(const UserProposal& proposal) {
 }
 
 Outcome<UserProposal> user_proposal_of(sql::Database& database, const sql::Row& row) {
-    UserProposal out{.id = row.text(0), .created_ms = static_cast<uint64_t>(row.number(4))};
-    TRY(auto proposer, find_user(database, row.text(1)));
-    out.proposer = std::move(proposer).value_or(User{.id = row.text(1)});
-    TRY(out.user, require_account(database, row.text(2)));
-    if (row.text(5) == "address") {
-        out.email = row.text(3);
-    } else if (!row.text(3).empty()) {
-        TRY(out.kept, require_account(database, row.text(3)));
+    UserProposal out{.id = row.text("id"), .created_ms = row.natural("at_ms")};
+    TRY(auto proposer, find_user(database, row.text("proposer")));
+    out.proposer = std::move(proposer).value_or(User{.id = row.text("proposer")});
+    TRY(out.user, require_account(database, row.text("person")));
+    if (row.text("kind") == "address") {
+        out.email = row.text("target");
+    } else if (!row.text("target").empty()) {
+        TRY(out.kept, require_account(database, row.text("target")));
     }
     return out;
 }
@@ -78,7 +78,7 @@ Outcome<std::string> propose_user_change(sql::Database& database, const UserProp
         database.run("SELECT id FROM user_changes WHERE person = $1 AND target = $2",
                      {proposal.user.id, target}));
     if (!rows.empty()) {
-        return rows[0].text(0);
+        return rows[0].text();
     }
     std::string id = new_id();
     const char* const kind = proposal.kept ? "merge" : target.empty() ? "admin" : "address";
@@ -139,7 +139,7 @@ Outcome<bool> may_change_address_alone(sql::Database& database, const User& user
         return !use.has_value;
     }
     TRY(const auto rows, database.run("SELECT rehired FROM people WHERE id = $1", {user.id}));
-    return rows[0].number(0) == 0;
+    return rows[0].number() == 0;
 }
 
 }  // namespace
@@ -223,7 +223,7 @@ Outcome<void> mark_as_rehired(sql::Database& database, const User& admin, const 
     TRY(const auto rows,
         database.run("UPDATE people SET rehired = $2 WHERE id = $1 RETURNING email_unconfirmed",
                      {user.id, int64_t{is_proven ? 1 : 2}}));
-    if (rows[0].number(0) != 0) {
+    if (rows[0].flag()) {
         TRY_VOID(
             propose_user_change(database, {.proposer = admin, .user = user, .email = user.email}));
     }
@@ -263,7 +263,7 @@ Outcome<std::optional<User>> find_conflict(sql::Database& database,
         database.run("SELECT target FROM user_changes WHERE person = $1 AND kind = 'merge'",
                      {duplicate_id}));
     return rows.empty() ? Outcome<std::optional<User>>(std::optional<User>{})
-                        : find_user(database, rows[0].text(0));
+                        : find_user(database, rows[0].text());
 }
 
 Outcome<UserChangeResult> request_user_update(sql::Database& database, const User& admin,

@@ -59,7 +59,7 @@ Outcome<void> write_user_details(sql::Database& database, const User& user) {
 std::vector<EmailHolder> holders_in(const std::vector<sql::Row>& rows) {
     std::vector<EmailHolder> out;
     for (const sql::Row& row : rows) {
-        const std::string state = row.text(USER_COLUMN_COUNT);
+        const std::string state = row.text("state");
         out.push_back({.user = user_from_row(row),
                        .state = state == "current"  ? EmailState::current
                                 : state == "former" ? EmailState::former
@@ -135,7 +135,7 @@ Outcome<std::vector<DuplicateGroup>> list_duplicates(sql::Database& database,
     TRY(const auto rows, database.run(SELECT_SHARED_EMAILS, {after, limit}));
     std::vector<DuplicateGroup> out;
     for (const sql::Row& row : rows) {
-        DuplicateGroup group{.email = row.text(0)};
+        DuplicateGroup group{.email = row.text()};
         TRY(auto holders, find_email_holders(database, group.email));
         for (EmailHolder& holder : holders) {
             if (holder.user.active && holder.state != EmailState::former) {
@@ -151,7 +151,7 @@ Outcome<std::set<std::string>> find_unreachable_imports(sql::Database& database)
     TRY(const auto rows, database.run(SELECT_UNREACHABLE_IMPORTS, {std::string(IMPORT_ISSUER)}));
     std::set<std::string> out;
     for (const sql::Row& row : rows) {
-        out.insert(row.text(0));
+        out.insert(row.text());
     }
     return out;
 }
@@ -187,13 +187,13 @@ Outcome<void> index_new_users(sql::Database& database) {
         TRY(const auto proven_rows, database.run("SELECT person, email FROM proven_emails"));
         std::map<std::string, std::vector<std::string>> proven;
         for (const sql::Row& row : proven_rows) {
-            proven[row.text(0)].push_back(normalize_email(row.text(1)));
+            proven[row.text("person")].push_back(normalize_email(row.text("email")));
         }
         for (const sql::Row& row : rows) {
             User user = user_from_row(row);
             const std::string email = normalize_email(user.email);
             const std::vector<std::string>& verified = proven[user.id];
-            user.email_trusted = !email.empty() && (row.text(USER_COLUMN_COUNT) == IMPORT_ISSUER ||
+            user.email_trusted = !email.empty() && (row.text("issuer") == IMPORT_ISSUER ||
                                                     std::ranges::count(verified, email) != 0);
             TRY_VOID(write_user_details(database, user));
             for (const std::string& address : verified) {

@@ -15,13 +15,13 @@ constexpr size_t TERM_BYTES_MAX = 32;
 constexpr size_t INDEXED_WORDS_MAX = 12;
 constexpr size_t SEARCH_TEXT_BYTES_MAX = 600;
 
-constexpr std::string_view USERS_BY_TERM = R"(, t.term
+constexpr std::string_view USERS_BY_TERM = R"(, t.term AS page_key
     FROM (SELECT term, person FROM user_terms WHERE (term, person) > ($1, $2) AND term < $3
           ORDER BY term, person LIMIT $4) t
     JOIN people p ON p.id = t.person
     ORDER BY t.term, t.person)";
 
-constexpr std::string_view USERS_BY_NAME = R"(, p.sort_key
+constexpr std::string_view USERS_BY_NAME = R"(, p.sort_key AS page_key
     FROM people p WHERE (p.sort_key, p.id) > ($1, $2) ORDER BY p.sort_key, p.id LIMIT $3)";
 
 /// A position in one of the two orders in which users are listed.
@@ -141,7 +141,7 @@ Outcome<std::vector<sql::Row>> read_user_rows(sql::Database& database, UserTextC
         keys.push_back({match.sort_key, match.id});
     }
     TRY(auto found,
-        database.run_each(select_users(", $1 FROM people p WHERE p.id = $2"), std::move(keys)));
+        database.run_each(select_users(", $1 AS page_key FROM people p WHERE p.id = $2"), std::move(keys)));
     std::vector<sql::Row> out;
     for (std::vector<sql::Row>& rows : found) {
         std::ranges::move(rows, std::back_inserter(out));
@@ -160,7 +160,7 @@ Outcome<UserPage> read_user_page(sql::Database& database, const UserQuery& query
         TRY(const auto rows, read_user_rows(database, cache, form, cursor, batch));
         for (const sql::Row& row : rows) {
             User user = user_from_row(row);
-            cursor.key = row.text(USER_COLUMN_COUNT);
+            cursor.key = row.text("page_key");
             cursor.id = user.id;
             if (!is_listed(user, query, form, cursor)) {
                 continue;

@@ -47,7 +47,7 @@ Outcome<std::string> query_treasury_key(sql::Database& database, std::string_vie
             WALLET_NOT_INITIALIZED,
             "the database has no treasury account; run 'otento-wallet init' or restore a backup"));
     }
-    return rows[0].text(0);
+    return rows[0].text();
 }
 
 bool is_active_admin(const User& user) {
@@ -85,25 +85,25 @@ std::string_view to_string(RoleSource source) noexcept {
 }
 
 User user_from_row(const sql::Row& row) {
-    const auto source = std::ranges::find(ROLE_SOURCES, row.text(13));
-    return {.id = row.text(0),
-            .name = row.text(1),
-            .email = row.text(2),
-            .role = role_from(row.text(3)).value_or(Role::user),
-            .active = row.number(4) != 0,
-            .address = fixed_from_hex<20>(row.text(5)).value_or(Address{}),
-            .email_trusted = row.number(6) != 0,
-            .merged_into = row.text(7),
-            .chat_link_count = row.number(8),
-            .department = row.text(9),
-            .reading = row.text(10),
-            .picture = row.text(11),
-            .language = language_from(row.text(12)),
+    const auto source = std::ranges::find(ROLE_SOURCES, row.text("role_source"));
+    return {.id = row.text("id"),
+            .name = row.text("name"),
+            .email = row.text("email"),
+            .role = role_from(row.text("role")).value_or(Role::user),
+            .active = row.flag("active"),
+            .address = row.address("address"),
+            .email_trusted = row.flag("email_trusted"),
+            .merged_into = row.text("merged_into"),
+            .chat_link_count = row.number("chat_link_count"),
+            .department = row.text("department"),
+            .reading = row.text("reading"),
+            .picture = row.text("picture"),
+            .language = language_from(row.text("language")),
             .role_source = source == ROLE_SOURCES.end()
                                ? RoleSource::wallet
                                : static_cast<RoleSource>(source - ROLE_SOURCES.begin()),
-            .named_by_hr = row.number(14) != 0,
-            .login_name = row.text(15)};
+            .named_by_hr = row.flag("named_by_hr"),
+            .login_name = row.text("login_name")};
 }
 
 std::string select_users(std::string_view rest) {
@@ -212,7 +212,7 @@ Outcome<std::vector<User>> search_users(sql::Database& database, std::string_vie
 Outcome<bool> allows_demo_login(sql::Database& database, const User& user) {
     TRY(const auto demo,
         database.run("SELECT id FROM people WHERE issuer = $1", {std::string(DEMO_ISSUER)}));
-    if (std::ranges::any_of(demo, [&](const sql::Row& row) { return row.text(0) == user.id; })) {
+    if (std::ranges::any_of(demo, [&](const sql::Row& row) { return row.text() == user.id; })) {
         return true;
     }
     return demo.empty() ? Outcome<bool>(false) : is_unclaimed_import(database, user.id);
@@ -236,7 +236,7 @@ Outcome<std::vector<User>> list_demo_users(sql::Database& database) {
 Outcome<int64_t> count_active_admins(sql::Database& database) {
     TRY(const auto rows,
         database.run("SELECT count(*) FROM people WHERE role = 'admin' AND active = 1"));
-    return rows[0].number(0);
+    return rows[0].number();
 }
 
 Outcome<User> update_user(sql::Database& database, const std::string& id,
@@ -278,7 +278,7 @@ Outcome<void> check_master_key(sql::Database& database, custody::Signer& signer)
     const std::string own = to_hex0x(derived.key.address);
     TRY(const auto stored, database.run("SELECT address FROM people WHERE id = $1", {derived.id}));
     TRY(const std::string expected,
-        init_metadata(database, MASTER_KEY_CHECK_KEY, stored.empty() ? own : stored[0].text(0)));
+        init_metadata(database, MASTER_KEY_CHECK_KEY, stored.empty() ? own : stored[0].text()));
     return own == expected ? Outcome<void>{} : Err(master_key_mismatch());
 }
 

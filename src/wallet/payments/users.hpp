@@ -51,8 +51,7 @@ inline constexpr std::string_view USER_COLUMNS =
     "p.id, p.name, p.email, p.role, p.active, p.address, p.email_trusted, p.merged_into, "
     "p.chat_link_count, p.department, p.reading, p.picture, p.language, p.role_source, "
     "p.named_by_hr, p.login_name";
-inline constexpr size_t USER_COLUMN_COUNT = 16;
-/// Reads a user from a row that starts with USER_COLUMNS.
+/// Reads a user from a row that has USER_COLUMNS.
 [[nodiscard]] User user_from_row(const sql::Row& row);
 /// Returns an SQL query that selects USER_COLUMNS, followed by the text `rest`.
 [[nodiscard]] std::string select_users(std::string_view rest);

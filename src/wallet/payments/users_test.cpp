@@ -80,7 +80,7 @@ class UsersTest : public ::testing::Test {
         return out;
     }
     UserTextCache texts;
-    int64_t number(std::string_view query) { return database->run(query).value()[0].number(0); }
+    int64_t number(std::string_view query) { return database->run(query).value()[0].number(); }
 
     using Names = std::multiset<std::string>;
     const SystemClock clock;

@@ -15,11 +15,11 @@ constexpr std::array<std::string_view, 6> REDEMPTION_STATUSES{"paying",    "fail
 
 // LEFT JOIN makes the database start with the redemptions.
 constexpr std::string_view SELECT_REDEMPTIONS = R"(
-    SELECT {}, r.created_ms, r.id, r.person, r.reward, r.reward_name, r.reward_emoji, r.price,
-           r.note, b.state, b.failure, b.tx, r.holds_item, m.state, m.failure, m.tx,
+    SELECT {}, r.created_ms, r.id AS redemption, r.person, r.reward, r.reward_name, r.reward_emoji, r.price,
+           r.note, b.state AS burn_state, b.failure AS burn_failure, b.tx AS burn_tx, r.holds_item, m.state AS refund_state, m.failure AS refund_failure, m.tx AS refund_tx,
            r.refund_attempts, r.refund_key, r.refunded_by, r.reason,
            (SELECT count(*) FROM lost_transactions l WHERE l.ref = r.refund_reference
-                AND l.sender = (SELECT address FROM people WHERE id = 'office')),
+                AND l.sender = (SELECT address FROM people WHERE id = 'office')) AS lost_refunds,
            r.status, r.paid_ms, r.fulfilled_ms, r.refunded_ms
     FROM redemptions r
     LEFT JOIN people a ON a.id = r.person
@@ -41,43 +41,41 @@ constexpr std::string_view SELECT_LOST_REFUNDS = R"(
     WHERE r.refund_reference = l.ref)";
 
 Redemption redemption_of(const sql::Row& row) {
-    const auto text = [&](size_t i) { return row.text(payments::USER_COLUMN_COUNT + i); };
-    const auto number = [&](size_t i) { return row.number(payments::USER_COLUMN_COUNT + i); };
-    const auto payment = [&](size_t i) -> std::optional<RedemptionPayment> {
-        const auto state = payment_state_from(text(i));
+    const auto payment = [&](const std::string& prefix) -> std::optional<RedemptionPayment> {
+        const auto state = payment_state_from(row.text(prefix + "_state"));
         if (!state) {
             return std::nullopt;
         }
         return RedemptionPayment{
-            .state = *state, .failure = text(i + 1), .transaction = text(i + 2)};
+            .state = *state, .failure = row.text(prefix + "_failure"), .transaction = row.text(prefix + "_tx")};
     };
-    return {.position = {.created_ms = number(0), .id = text(1)},
-            .account_id = text(2),
+    return {.position = {.created_ms = row.number("created_ms"), .id = row.text("redemption")},
+            .account_id = row.text("person"),
             .user = payments::user_from_row(row),
-            .reward_id = text(3),
-            .reward_name = text(4),
-            .reward_emoji = text(5),
-            .price = payments::stored_amount(text(6)),
-            .note = text(7),
-            .payment = payment(8).value_or(RedemptionPayment{}),
-            .holds_item = number(11) != 0,
-            .refund = payment(12),
-            .refund_attempts = number(15),
-            .refund_key = text(16),
-            .refunded_by = text(17),
-            .reason = text(18),
-            .has_lost_refund = number(19) != 0,
-            .stored_status = redemption_status_from(text(20)).value_or(RedemptionStatus::paying),
-            .paid_ms = number(21),
-            .fulfilled_ms = number(22),
-            .refunded_ms = number(23)};
+            .reward_id = row.text("reward"),
+            .reward_name = row.text("reward_name"),
+            .reward_emoji = row.text("reward_emoji"),
+            .price = row.amount("price"),
+            .note = row.text("note"),
+            .payment = payment("burn").value_or(RedemptionPayment{}),
+            .holds_item = row.flag("holds_item"),
+            .refund = payment("refund"),
+            .refund_attempts = row.number("refund_attempts"),
+            .refund_key = row.text("refund_key"),
+            .refunded_by = row.text("refunded_by"),
+            .reason = row.text("reason"),
+            .has_lost_refund = row.flag("lost_refunds"),
+            .stored_status = redemption_status_from(row.text("status")).value_or(RedemptionStatus::paying),
+            .paid_ms = row.number("paid_ms"),
+            .fulfilled_ms = row.number("fulfilled_ms"),
+            .refunded_ms = row.number("refunded_ms")};
 }
 
 Outcome<std::vector<std::string>> select_ids(sql::Database& database, std::string_view query) {
     TRY(const auto rows, database.run(query));
     std::vector<std::string> out;
     for (const sql::Row& row : rows) {
-        out.push_back(row.text(0));
+        out.push_back(row.text());
     }
     return out;
 }

@@ -25,7 +25,7 @@ constexpr payments::Wording REFUND_MESSAGE{"Refund: ", "特典の返金："};
 /// One statement reads all of it, because the indexer confirms a payment and lowers the balance at
 /// once.
 constexpr std::string_view SELECT_SPENDABLE = R"(
-    SELECT 'balance', amount FROM balances WHERE address = $2
+    SELECT 'balance' AS kind, amount FROM balances WHERE address = $2
     UNION ALL SELECT kind, amount FROM payments
     WHERE state = 'sending' AND signer = $1 AND kind = 'transfer'
     UNION ALL SELECT kind, amount FROM payments
@@ -104,8 +104,8 @@ Outcome<void> check_spendable(const Services& services, const Spending& spending
     uint256 indexed;
     uint256 pending;
     for (const sql::Row& row : rows) {
-        uint256& sum = row.text(0) == "balance" ? indexed : pending;
-        sum = sum + payments::stored_amount(row.text(1));
+        uint256& sum = row.text("kind") == "balance" ? indexed : pending;
+        sum = sum + row.amount("amount");
     }
     const uint256 balance = spending.balance.value_or(indexed);
     const uint256 available = balance - std::min(pending, balance);
@@ -149,7 +149,7 @@ Outcome<void> store_redemption(const Services& services, const Spending& spendin
         database.run("SELECT id, note FROM redemptions WHERE person = $1 AND idempotency_key = $2",
                      {user.id, spending.idempotency_key}));
     if (!earlier.empty()) {
-        const bool is_same = earlier[0].text(0) == terms.id && earlier[0].text(1) == order.note;
+        const bool is_same = earlier[0].text("id") == terms.id && earlier[0].text("note") == order.note;
         return is_same ? Outcome<void>() : Err(payments::idempotency_key_reused());
     }
     TRY(const auto reward, lock_reward(database, order.reward_id));

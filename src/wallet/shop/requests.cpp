@@ -13,13 +13,13 @@ namespace otento::shop {
 namespace {
 
 constexpr std::string_view SELECT_REQUESTS = R"(
-    SELECT {}, r.created_ms, r.id, r.amount, r.note, r.payer, r.reusable, r.canceled, r.attempts,
-           (SELECT state FROM payments WHERE id = r.payment),
+    SELECT {}, r.created_ms, r.id AS request, r.amount, r.note, r.payer, r.reusable, r.canceled, r.attempts,
+           (SELECT state FROM payments WHERE id = r.payment) AS latest_state,
            r.times_paid + (SELECT count(*) FROM request_payments l
                            WHERE l.request = r.id AND l.counted = 0
-                             AND (SELECT state FROM payments WHERE id = l.payment) = 'done'),
-           (SELECT count(*) FROM lost_transactions WHERE ref = r.reference), r.reference,
-           (SELECT state FROM reversals WHERE tx = (SELECT tx FROM payments WHERE id = r.payment))
+                             AND (SELECT state FROM payments WHERE id = l.payment) = 'done') AS times_paid,
+           (SELECT count(*) FROM lost_transactions WHERE ref = r.reference) AS lost, r.reference,
+           (SELECT state FROM reversals WHERE tx = (SELECT tx FROM payments WHERE id = r.payment)) AS reversal
     FROM payment_requests r LEFT JOIN people p ON p.id = r.person
     WHERE {})";
 
@@ -64,7 +64,7 @@ Outcome<std::optional<Address>> find_lost_payer(const Services& services,
         services.database.run("SELECT sender FROM lost_transactions WHERE ref = $1", {reference}));
     for (const sql::Row& row : senders) {
         const payments::ContractCall call{
-            .sender = fixed_from_hex<20>(row.text(0)).value_or(Address{}),
+            .sender = row.address(),
             .data = single_use_call_data(services.coin, request)};
         TRY(const auto lost, payments::find_lost_transactions(services.database, {&call, 1}));
         if (lost[0] && lost[0]->call.data == call.data) {
@@ -75,29 +75,27 @@ Outcome<std::optional<Address>> find_lost_payer(const Services& services,
 }
 
 Outcome<CoinRequest> request_of(const Services& services, const sql::Row& row) {
-    const auto text = [&](size_t i) { return row.text(payments::USER_COLUMN_COUNT + i); };
-    const auto number = [&](size_t i) { return row.number(payments::USER_COLUMN_COUNT + i); };
-    const auto latest = payment_state_from(text(8));
-    CoinRequest out{.position = {.created_ms = number(0), .id = text(1)},
+    const auto latest = payment_state_from(row.text("latest_state"));
+    CoinRequest out{.position = {.created_ms = row.number("created_ms"), .id = row.text("request")},
                     .recipient = payments::user_from_row(row),
-                    .terms = {.amount = payments::stored_amount(text(2)),
-                              .note = text(3),
-                              .payer_id = text(4),
-                              .reusable = number(5) != 0},
+                    .terms = {.amount = row.amount("amount"),
+                              .note = row.text("note"),
+                              .payer_id = row.text("payer"),
+                              .reusable = row.flag("reusable")},
                     .paying = latest == Payment::State::sending,
-                    .reversed = text(12) == "done",
-                    .times_paid = number(9),
-                    .attempts = number(7)};
+                    .reversed = row.text("reversal") == "done",
+                    .times_paid = row.number("times_paid"),
+                    .attempts = row.number("attempts")};
     for (std::string id = out.terms.payer_id; !id.empty(); id = out.payer->merged_into) {
         TRY(out.payer, stored_user(services.database, id));
     }
-    if (number(10) != 0) {
-        TRY(out.lost_payer, find_lost_payer(services, out, text(11)));
+    if (row.flag("lost")) {
+        TRY(out.lost_payer, find_lost_payer(services, out, row.text("reference")));
     }
     if (latest == Payment::State::done || out.lost_payer) {
         out.status = RequestStatus::paid;
         out.times_paid = 1;
-    } else if (number(6) != 0 || !out.recipient.active) {
+    } else if (row.flag("canceled") || !out.recipient.active) {
         out.status = RequestStatus::canceled;
     }
     return out;
@@ -179,7 +177,7 @@ Outcome<void> store_request(const Services& services, const CoinRequest& request
     TRY(const auto open,
         database.run("SELECT count(*) FROM payment_requests WHERE person = $1 AND closed = 0",
                      {request.recipient.id}));
-    if (open[0].number(0) >= OPEN_REQUESTS_MAX) {
+    if (open[0].number() >= OPEN_REQUESTS_MAX) {
         return Err(Error(
             TOO_MANY_PAYMENT_REQUESTS,
             fmt::format("you have {} open payment requests, which is the limit; cancel one first",
@@ -241,7 +239,7 @@ Outcome<Payment> create_transfer(const Services& services, const Spending& spend
 Outcome<void> count_finished_payments(sql::Database& database, const std::string& id) {
     TRY(const auto finished, database.run(COUNT_FINISHED_PAYMENTS, {id}));
     const int64_t done = std::ranges::count_if(finished, [](const sql::Row& row) {
-        return payment_state_from(row.text(0)) == Payment::State::done;
+        return payment_state_from(row.text()) == Payment::State::done;
     });
     TRY_VOID(database.run("UPDATE payment_requests SET times_paid = times_paid + $2 WHERE id = $1",
                           {id, done}));
@@ -311,8 +309,8 @@ Outcome<Payment> pay_request(const Services& services, const Spending& spending,
                                              "WHERE person = $1 AND idempotency_key = $2",
                                              {payer.id, spending.idempotency_key}));
         if (!earlier.empty()) {
-            TRY(auto payment, payments::find_payment(database, earlier[0].text(1)));
-            if (!payment || earlier[0].text(0) != id) {
+            TRY(auto payment, payments::find_payment(database, earlier[0].text("payment")));
+            if (!payment || earlier[0].text("request") != id) {
                 return Err(payments::idempotency_key_reused());
             }
             return *std::move(payment);

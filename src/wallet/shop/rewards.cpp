@@ -27,14 +27,14 @@ constexpr std::string_view UPSERT_REWARD = R"(
     SET name = $3, description = $4, emoji = $5, picture = $6, price = $7, stock = $8, active = $9)";
 
 Reward reward_of(const sql::Row& row) {
-    return {.position = {.created_ms = row.number(0), .id = row.text(1)},
-            .name = row.text(2),
-            .description = row.text(3),
-            .emoji = row.text(4),
-            .picture = row.text(5),
-            .price = payments::stored_amount(row.text(6)),
-            .stock = row.number(7),
-            .active = row.number(8) != 0};
+    return {.position = {.created_ms = row.number("created_ms"), .id = row.text("id")},
+            .name = row.text("name"),
+            .description = row.text("description"),
+            .emoji = row.text("emoji"),
+            .picture = row.text("picture"),
+            .price = row.amount("price"),
+            .stock = row.number("stock"),
+            .active = row.flag("active")};
 }
 
 Outcome<void> apply_change(sql::Database& database, const RewardChange& change, Reward& reward) {

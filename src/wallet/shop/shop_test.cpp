@@ -37,7 +37,7 @@ class ShopTest : public payments::AdminFixture {
     }
     int64_t stock() { return list_rewards(*database, true, {})->items.front().stock; }
     int64_t event_count() {
-        return database->run("SELECT count(*) FROM events")->front().number(0);
+        return database->run("SELECT count(*) FROM events")->front().number();
     }
     Outcome<CoinRequest> ask(const User& recipient, const std::string& payer_id = "") {
         return create_request(services(), recipient, {.amount = uint256(5), .payer_id = payer_id},
@@ -139,7 +139,7 @@ TEST_F(ShopTest, gives_all_payers_of_a_single_use_request_the_same_call_data) {
     settle("paused");
     ASSERT_TRUE(pay_request(services(), with_100_coins(kim), id));
     const std::string reference =
-        database->run("SELECT reference FROM payment_requests")->front().text(0);
+        database->run("SELECT reference FROM payment_requests")->front().text();
     EXPECT_EQ(
         database->run("SELECT 1 FROM payments WHERE raw LIKE $1", {"%" + reference + "%"})->size(),
         2U);

@@ -57,13 +57,13 @@ Outcome<Gift> create_once(const Giver& giver, const std::vector<std::string>& fi
                                   {request_id_of(giver), digest_of(fields), gift.post}));
             return gift;
         }
-        if (earlier[0].text(0) != digest_of(fields)) {
+        if (earlier[0].text("hash") != digest_of(fields)) {
             return Err(payments::idempotency_key_reused());
         }
-        Gift gift{.post = earlier[0].text(1)};
+        Gift gift{.post = earlier[0].text("post")};
         for (const sql::Row& row : earlier) {
-            if (!row.text(2).empty()) {
-                gift.payments.push_back(row.text(2));
+            if (!row.text("payment").empty()) {
+                gift.payments.push_back(row.text("payment"));
             }
         }
         return gift;
@@ -86,7 +86,7 @@ Outcome<uint256> allowance_left(const Giver& giver) {
                                     static_cast<int64_t>(giver.allowance->block)}));
     uint256 left = giver.allowance->amount;
     for (const sql::Row& row : rows) {
-        left = left - std::min(left, amount_in(row, 0));
+        left = left - std::min(left, row.amount());
     }
     return left;
 }
@@ -300,13 +300,13 @@ Outcome<GiftState> read_gift_state(sql::Database& database, const Gift& gift) {
                 "the payment is missing from the database; retry with the same Idempotency-Key"));
         }
         const sql::Row& row = rows[0];
-        if (row.text(0) == to_string(Payment::State::sending)) {
-            return GiftState{.state = Payment::State::sending, .failure = row.text(1)};
+        if (row.text("state") == to_string(Payment::State::sending)) {
+            return GiftState{.state = Payment::State::sending, .failure = row.text("failure")};
         }
-        if (row.text(0) == to_string(Payment::State::failed)) {
-            out = {.state = Payment::State::failed, .failure = row.text(1)};
+        if (row.text("state") == to_string(Payment::State::failed)) {
+            out = {.state = Payment::State::failed, .failure = row.text("failure")};
         } else {
-            unindexed = unindexed || row.text(2) != gift.post;
+            unindexed = unindexed || row.text("post") != gift.post;
         }
     }
     return unindexed ? GiftState{.state = Payment::State::sending, .awaits_index = true} : out;

@@ -78,8 +78,8 @@ Outcome<void> add_reports(sql::Database& database, std::vector<ModeratedPost>& p
         for (const sql::Row& row : found[i]) {
             posts[i].reports.push_back(
                 {.reporter = payments::user_from_row(row),
-                 .reason = row.text(payments::USER_COLUMN_COUNT),
-                 .at_ms = static_cast<uint64_t>(row.number(payments::USER_COLUMN_COUNT + 1))});
+                 .reason = row.text("reason"),
+                 .at_ms = row.natural("at_ms")});
         }
     }
     return {};
@@ -142,7 +142,7 @@ Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
         if (rows.empty()) {
             return Err(Error(REPORT_NOT_FOUND, "no user has reported this post"));
         }
-        if (!rows[0].text(0).empty()) {
+        if (!rows[0].text().empty()) {
             return {};
         }
         TRY_VOID(database.run(
@@ -156,7 +156,7 @@ Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
 Outcome<Page<ModeratedPost>> list_moderated_posts(sql::Database& database, const User& admin,
                                                   bool open, const PageRequest& page) {
     constexpr std::string_view SELECT = R"(
-        SELECT post, outcome, reason, at_ms, (SELECT count(*) FROM post_reports r WHERE r.post = m.post)
+        SELECT post, outcome, reason, at_ms, (SELECT count(*) FROM post_reports r WHERE r.post = m.post) AS reports
         FROM post_moderation m WHERE outcome {} '' AND (at_ms, post) < ($1, $2) AND {}
         ORDER BY at_ms DESC, post DESC LIMIT $3)";
     // A cursor is a time, a point and the ID of a post.
@@ -169,19 +169,19 @@ Outcome<Page<ModeratedPost>> list_moderated_posts(sql::Database& database, const
     Page<ModeratedPost> out;
     if (rows.size() > page.limit) {
         rows.pop_back();
-        out.next = fmt::format("{}.{}", rows.back().number(3), rows.back().text(0));
+        out.next = fmt::format("{}.{}", rows.back().number("at_ms"), rows.back().text("post"));
     }
     std::vector<std::string> ids;
     for (const sql::Row& row : rows) {
-        ids.push_back(row.text(0));
+        ids.push_back(row.text("post"));
     }
     TRY(auto posts, read_posts(database, admin, ids));
     for (Post& post : posts) {
         const sql::Row& row = *(rows.begin() + (std::ranges::find(ids, post.id) - ids.begin()));
         out.items.push_back({.post = std::move(post),
-                             .report_count = row.number(4),
-                             .outcome = row.text(1),
-                             .reason = row.text(2)});
+                             .report_count = row.number("reports"),
+                             .outcome = row.text("outcome"),
+                             .reason = row.text("reason")});
     }
     TRY_VOID(add_reports(database, out.items));
     return out;
@@ -191,7 +191,7 @@ Outcome<int64_t> count_open_reports(sql::Database& database) {
     TRY(const auto rows,
         database.run(fmt::format("SELECT count(*) FROM post_moderation m WHERE outcome = '' AND {}",
                                  POST_EXISTS)));
-    return rows[0].number(0);
+    return rows[0].number();
 }
 
 }  // namespace otento::social

@@ -24,14 +24,14 @@ constexpr int64_t POSITIONS_PER_BLOCK = 16'777'216;
 /// replayed entry from the original even if it has the same position.
 constexpr std::string_view SELECT_INDEX_STATE = R"(
     SELECT (SELECT tx || ' ' || at_ms || ' ' || (block * 16777216 + position) FROM entries
-            WHERE kind = 'bonus' ORDER BY block DESC, position DESC LIMIT 1),
+            WHERE kind = 'bonus' ORDER BY block DESC, position DESC LIMIT 1) AS newest_entry,
            (SELECT tx || ' ' || at_ms || ' ' || entry FROM post_bonuses
-            ORDER BY entry DESC LIMIT 1),
+            ORDER BY entry DESC LIMIT 1) AS newest_bonus,
            (SELECT block * 16777216 + position FROM entries
-            WHERE kind = 'bonus' ORDER BY block, position LIMIT 1),
-           (SELECT min(entry) FROM post_bonuses),
-           (SELECT max(entry) FROM post_bonuses),
-           (SELECT min(id) FROM post_refreshes)
+            WHERE kind = 'bonus' ORDER BY block, position LIMIT 1) AS oldest_entry,
+           (SELECT min(entry) FROM post_bonuses) AS first_entry,
+           (SELECT max(entry) FROM post_bonuses) AS last_entry,
+           (SELECT min(id) FROM post_refreshes) AS refresh
     FROM marks WHERE name = $1)";
 constexpr const char* POST_INDEX_LOCK = "post index lock";
 
@@ -46,13 +46,12 @@ constexpr std::string_view SELECT_OLDER = R"(
 constexpr std::string_view BONUS_COLUMNS = R"(
     entry, tx, at_ms, amount, category, post, emoji, post_entry, giver, receiver,
     giver_department, receiver_department, month, reversed)";
-constexpr size_t BONUS_COLUMN_COUNT = 14;
 
 /// Selects the newest rows, and whether the ledger still has each.
 constexpr std::string_view SELECT_NEWEST = R"(
     SELECT {}, (SELECT count(*) FROM entries e
                 WHERE e.block = b.entry / 16777216 AND e.position = b.entry % 16777216
-                  AND e.tx = b.tx AND e.at_ms + 0 = b.at_ms)
+                  AND e.tx = b.tx AND e.at_ms + 0 = b.at_ms) AS valid
     FROM post_bonuses b ORDER BY entry DESC LIMIT $1)";
 
 constexpr std::string_view UPSERT_BONUS = R"(
@@ -67,11 +66,11 @@ constexpr std::string_view GROUP_POST = R"(
     WHERE post = $1 AND emoji = '')";
 
 constexpr std::string_view SELECT_BONUS_LINKS = R"(
-    SELECT l.post, l.emoji, (SELECT state FROM reversals WHERE tx = $1)
+    SELECT l.post, l.emoji, (SELECT state FROM reversals WHERE tx = $1) AS reversal
     FROM (SELECT 1) one LEFT JOIN payments p ON p.tx = $1
     LEFT JOIN post_payments l ON l.payment = p.id)";
 constexpr std::string_view SELECT_KEPT_ACCOUNT = R"(
-    SELECT coalesce(k.address, p.address), coalesce(k.department, p.department)
+    SELECT coalesce(k.address, p.address) AS address, coalesce(k.department, p.department) AS department
     FROM people p LEFT JOIN people k ON k.id = p.merged_into WHERE p.address = $1)";
 
 struct IndexState {
@@ -93,29 +92,29 @@ Outcome<IndexState> read_index_state(sql::Database& database) {
                          "database for lost rows"));
     }
     const sql::Row& row = rows[0];
-    return IndexState{.empty = row.text(3).empty(),
-                      .first = row.number(3),
-                      .last = row.number(4),
-                      .newest_differs = row.text(0) != row.text(1),
-                      .lacks_older = !row.text(2).empty() && row.number(2) < row.number(3),
-                      .has_refreshes = !row.text(5).empty()};
+    return IndexState{.empty = row.text("first_entry").empty(),
+                      .first = row.number("first_entry"),
+                      .last = row.number("last_entry"),
+                      .newest_differs = row.text("newest_entry") != row.text("newest_bonus"),
+                      .lacks_older = !row.text("oldest_entry").empty() && row.number("oldest_entry") < row.number("first_entry"),
+                      .has_refreshes = !row.text("refresh").empty()};
 }
 
 IndexedBonus stored_bonus(const sql::Row& row) {
-    return {.entry = row.number(0),
-            .transaction = row.text(1),
-            .at_ms = row.number(2),
-            .amount = amount_in(row, 3),
-            .category = row.text(4),
-            .post = row.text(5),
-            .emoji = row.text(6),
-            .post_entry = row.number(7),
-            .giver = row.text(8),
-            .receiver = row.text(9),
-            .giver_department = row.text(10),
-            .receiver_department = row.text(11),
-            .month = row.text(12),
-            .reversed = row.number(13) != 0};
+    return {.entry = row.number("entry"),
+            .transaction = row.text("tx"),
+            .at_ms = row.number("at_ms"),
+            .amount = row.amount("amount"),
+            .category = row.text("category"),
+            .post = row.text("post"),
+            .emoji = row.text("emoji"),
+            .post_entry = row.number("post_entry"),
+            .giver = row.text("giver"),
+            .receiver = row.text("receiver"),
+            .giver_department = row.text("giver_department"),
+            .receiver_department = row.text("receiver_department"),
+            .month = row.text("month"),
+            .reversed = row.flag("reversed")};
 }
 
 /// Reads the batch of bonus entries that SELECT_NEWER or SELECT_OLDER finds next to `entry`.
@@ -125,14 +124,14 @@ Outcome<std::vector<IndexedBonus>> read_bonus_entries(sql::Database& database,
                                                   entry % POSITIONS_PER_BLOCK, INDEX_BATCH}));
     std::vector<IndexedBonus> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.entry = row.number(0) * POSITIONS_PER_BLOCK + row.number(1),
-                       .transaction = row.text(2),
-                       .at_ms = row.number(3),
-                       .amount = amount_in(row, 4),
-                       .category = row.text(5),
+        out.push_back({.entry = row.number("block") * POSITIONS_PER_BLOCK + row.number("position"),
+                       .transaction = row.text("tx"),
+                       .at_ms = row.number("at_ms"),
+                       .amount = row.amount("amount"),
+                       .category = row.text("category"),
                        .post_entry = -1,
-                       .giver = row.text(6),
-                       .receiver = row.text(7)});
+                       .giver = row.text("sender"),
+                       .receiver = row.text("receiver")});
     }
     return out;
 }
@@ -191,7 +190,7 @@ class IndexWriter {
     Outcome<std::vector<IndexedBonus>> read_lost(int64_t limit) {
         TRY(const auto rows, database_.run(fmt::format(SELECT_NEWEST, BONUS_COLUMNS), {limit}));
         std::vector<IndexedBonus> out;
-        for (size_t i = 0; i < rows.size() && rows[i].number(BONUS_COLUMN_COUNT) == 0; ++i) {
+        for (size_t i = 0; i < rows.size() && rows[i].number("valid") == 0; ++i) {
             out.push_back(stored_bonus(rows[i]));
         }
         return out;
@@ -200,13 +199,13 @@ class IndexWriter {
     Outcome<std::vector<sql::Row>> select_queued(const sql::Row& item, int64_t limit) {
         const std::string select = fmt::format("SELECT {} FROM post_bonuses WHERE ", BONUS_COLUMNS);
         const std::string page = "post_entry >= $1 ORDER BY post_entry LIMIT $2";
-        const std::string kind = item.text(1);
-        TRY(auto rows, kind == "tx" ? database_.run(select + "tx = $1", {item.text(2)})
+        const std::string kind = item.text("kind");
+        TRY(auto rows, kind == "tx" ? database_.run(select + "tx = $1", {item.text("subject")})
                        : kind == "all"
-                           ? database_.run(select + page, {item.number(3), limit})
+                           ? database_.run(select + page, {item.number("done"), limit})
                            : database_.run(select + (kind == "giver" ? "giver" : "receiver") +
                                                " = $3 AND " + page,
-                                           {item.number(3), limit, item.text(2)}));
+                                           {item.number("done"), limit, item.text("subject")}));
         return rows;
     }
 
@@ -220,16 +219,16 @@ class IndexWriter {
         for (size_t i = 0; i < items.size() && std::ssize(out) < limit; ++i) {
             TRY(const auto rows, select_queued(items[i], limit));
             for (const sql::Row& row : rows) {
-                if (taken.insert(row.number(0)).second) {
+                if (taken.insert(row.number("entry")).second) {
                     out.push_back(stored_bonus(row));
                 }
             }
-            if (std::ssize(rows) < limit || items[i].text(1) == "tx") {
-                finished.push_back({items[i].number(0)});
+            if (std::ssize(rows) < limit || items[i].text("kind") == "tx") {
+                finished.push_back({items[i].number("id")});
             } else {
                 // The batch may end inside a post, so the next one starts with that post again.
                 TRY_VOID(database_.run("UPDATE post_refreshes SET done = $2 WHERE id = $1",
-                                       {items[i].number(0), stored_bonus(rows.back()).post_entry}));
+                                       {items[i].number("id"), stored_bonus(rows.back()).post_entry}));
             }
         }
         TRY_VOID(
@@ -253,15 +252,15 @@ class IndexWriter {
         for (size_t i = 0; i < bonuses.size(); ++i) {
             IndexedBonus& bonus = bonuses[i];
             const sql::Row& link = links[i].front();
-            bonus.reversed = link.text(2) == "done";
+            bonus.reversed = link.text("reversal") == "done";
             if (bonus.category == payments::REACTION_CATEGORY) {
-                bonus.post = link.text(0);
-                bonus.emoji = link.text(1);
+                bonus.post = link.text("post");
+                bonus.emoji = link.text("emoji");
                 bonus.giver = bonus.receiver = "";
                 continue;
             }
-            const bool linked = !link.text(0).empty();
-            std::string post = linked ? link.text(0) : payments::post_id_of(bonus.transaction);
+            const bool linked = !link.text("post").empty();
+            std::string post = linked ? link.text("post") : payments::post_id_of(bonus.transaction);
             if (post != bonus.post) {
                 bonus.post = std::move(post);
                 bonus.post_entry = bonus.entry;
@@ -270,12 +269,12 @@ class IndexWriter {
                 }
             }
             for (const sql::Row& account : accounts[2 * i]) {
-                bonus.giver = account.text(0);
-                bonus.giver_department = account.text(1);
+                bonus.giver = account.text("address");
+                bonus.giver_department = account.text("department");
             }
             for (const sql::Row& account : accounts[2 * i + 1]) {
-                bonus.receiver = account.text(0);
-                bonus.receiver_department = account.text(1);
+                bonus.receiver = account.text("address");
+                bonus.receiver_department = account.text("department");
             }
             bonus.month = month_name(month_at(bonus.at_ms, zone));
         }

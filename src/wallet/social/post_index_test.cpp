@@ -72,7 +72,7 @@ class PostIndex : public SocialFixture {
         std::set<std::string> out;
         for (const sql::Row& row :
              run(SELECT, {utc_offset_s, overview(3).months[0].month, kim.id})) {
-            out.insert(row.text(0));
+            out.insert(row.text());
         }
         return out;
     }

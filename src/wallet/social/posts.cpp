@@ -18,8 +18,8 @@ namespace {
 
 constexpr std::string_view SELECT_POST_BONUSES = R"(
     SELECT b.giver, b.receiver, b.tx, b.reversed, b.amount, b.category, b.at_ms, p.note,
-           (SELECT outcome FROM post_moderation WHERE post = $1),
-           (SELECT count(*) FROM post_reports WHERE post = $1 AND person = $2)
+           (SELECT outcome FROM post_moderation WHERE post = $1) AS outcome,
+           (SELECT count(*) FROM post_reports WHERE post = $1 AND person = $2) AS reported
     FROM post_bonuses b LEFT JOIN payments p ON p.tx = b.tx
     WHERE b.post = $1 AND b.emoji = '' ORDER BY b.entry + 0)";
 
@@ -47,8 +47,8 @@ Outcome<void> scan_feed(sql::Database& database, std::pair<std::string_view, std
         }
         TRY(const auto rows, database.run(statement, std::move(values)));
         for (const sql::Row& row : rows) {
-            if (std::exchange(before, row.number(0)) != row.number(0)) {
-                out.emplace(before, row.text(1));
+            if (std::exchange(before, row.number("post_entry")) != row.number("post_entry")) {
+                out.emplace(before, row.text("post"));
                 ++found;
             }
         }
@@ -66,7 +66,7 @@ Outcome<std::map<std::string, User>> read_parties(sql::Database& database,
     sql::Executions addresses;
     for (const std::vector<sql::Row>& rows : posts) {
         for (const sql::Row& row : rows) {
-            for (const std::string& address : {row.text(0), row.text(1)}) {
+            for (const std::string& address : {row.text("giver"), row.text("receiver")}) {
                 const User unknown{.name = address.substr(0, 10) + "…",
                                    .active = false,
                                    .address = fixed_from_hex<20>(address).value_or(Address{})};
@@ -117,7 +117,7 @@ Outcome<void> add_reaction_users(sql::Database& database, const User& viewer,
     for (size_t i = 0; i < reactions.size(); ++i) {
         for (const sql::Row& row : names[i]) {
             reactions[i]->names.push_back(payments::colleague_name(
-                {.name = row.text(0), .email = row.text(1), .email_trusted = row.number(2) != 0}));
+                {.name = row.text("name"), .email = row.text("email"), .email_trusted = row.flag("email_trusted")}));
         }
         reactions[i]->mine =
             !std::ranges::all_of(std::span(own).subspan(i * own_ids.size(), own_ids.size()),
@@ -136,14 +136,14 @@ Outcome<void> add_reactions(sql::Database& database, const User& viewer, std::ve
     TRY(auto coins, read_totals(database, REACTION_TOTALS, ids));
     TRY(const auto counts,
         database.run_each(
-            "SELECT emoji, count(*) FROM post_reactions WHERE post = $1 GROUP BY emoji",
+            "SELECT emoji, count(*) AS reactions FROM post_reactions WHERE post = $1 GROUP BY emoji",
             std::move(keys)));
     for (size_t i = 0; i < posts.size(); ++i) {
         for (const std::string_view emoji : EMOJI) {
             const auto counted = std::ranges::find_if(
-                counts[i], [&](const sql::Row& row) { return row.text(0) == emoji; });
+                counts[i], [&](const sql::Row& row) { return row.text("emoji") == emoji; });
             Reaction reaction{.emoji = emoji,
-                              .count = counted == counts[i].end() ? 0 : counted->number(1),
+                              .count = counted == counts[i].end() ? 0 : counted->number("reactions"),
                               .amount = coins[i][std::string(emoji)].amount};
             if (reaction.count != 0 || !reaction.amount.is_zero()) {
                 posts[i].reactions.push_back(std::move(reaction));
@@ -170,17 +170,17 @@ Outcome<std::vector<Post>> read_posts(sql::Database& database, const User& viewe
         }
         const sql::Row& first = found[i].front();
         Post post{.id = ids[i],
-                  .author = parties[first.text(0)],
-                  .amount = amount_in(first, 4),
-                  .value = first.text(5),
-                  .message = first.text(7),
-                  .at_ms = static_cast<uint64_t>(first.number(6)),
-                  .hidden = first.text(8) == "hidden",
-                  .reported = first.number(9) != 0};
+                  .author = parties[first.text("giver")],
+                  .amount = first.amount("amount"),
+                  .value = first.text("category"),
+                  .message = first.text("note"),
+                  .at_ms = first.natural("at_ms"),
+                  .hidden = first.text("outcome") == "hidden",
+                  .reported = first.flag("reported")};
         for (const sql::Row& row : found[i]) {
-            post.bonuses.push_back({.recipient = parties[row.text(1)],
-                                    .transaction = row.text(2),
-                                    .reversed = row.number(3) != 0});
+            post.bonuses.push_back({.recipient = parties[row.text("receiver")],
+                                    .transaction = row.text("tx"),
+                                    .reversed = row.flag("reversed")});
         }
         out.push_back(std::move(post));
     }
@@ -194,7 +194,7 @@ Outcome<Post> find_post(sql::Database& database, const User& viewer,
     if (const auto hash = fixed_from_hex<32>(id)) {
         TRY(const auto rows,
             database.run("SELECT post FROM post_bonuses WHERE tx = $1", {to_hex0x(*hash)}));
-        id = rows.empty() ? "" : rows[0].text(0);
+        id = rows.empty() ? "" : rows[0].text();
     }
     std::vector<Post> posts;
     if (!id.empty()) {

@@ -48,14 +48,14 @@ Outcome<std::vector<DepartmentTotal>> read_department_totals(
     sql::Database& database, const std::vector<std::string>& months) {
     // The treasury account is subtracted afterwards, so that the count needs only an index.
     constexpr std::string_view COUNT_USERS = R"(
-        SELECT department, CAST(sum(active) AS BIGINT) FROM people GROUP BY department
+        SELECT department, CAST(sum(active) AS BIGINT) AS users FROM people GROUP BY department
         UNION ALL SELECT department, -active FROM people WHERE id = $1)";
     TRY(const auto users, database.run(COUNT_USERS, {std::string(payments::TREASURY_ID)}));
     TRY(const auto given, read_totals(database, DEPARTMENT_TOTALS, months));
     TRY(const auto givers, read_totals(database, LATEST_GIVER_TOTALS, months));
     std::map<std::string, DepartmentTotal> all;
     for (const sql::Row& row : users) {
-        all[row.text(0)].users += row.number(1);
+        all[row.text("department")].users += row.number("users");
     }
     for (const auto& [department, total] : sum_by_name(given)) {
         all[department].given = total;

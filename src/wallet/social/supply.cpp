@@ -20,9 +20,8 @@ constexpr int64_t SLOT_MS = 15 * 60'000;
 constexpr std::string_view SELECT_POINTS = R"(
     SELECT slot, block, position, supply,
            (SELECT count(*) FROM entries e WHERE e.block = s.block AND e.position = s.position
-                                             AND e.tx = s.tx AND e.at_ms + 0 = s.at_ms)
+                                             AND e.tx = s.tx AND e.at_ms + 0 = s.at_ms) AS valid
     FROM supply_points s ORDER BY slot DESC LIMIT $1)";
-constexpr size_t POINT_VALID_COLUMN = 4;
 
 constexpr std::string_view UPSERT_POINT = R"(
     INSERT INTO supply_points(slot, block, position, tx, at_ms, supply)
@@ -44,21 +43,21 @@ Outcome<std::vector<sql::Row>> read_supply_changes(sql::Database& database,
         fmt::format("{} UNION ALL {} UNION ALL {} ORDER BY block, position LIMIT $4",
                     part("sender", EntryType::mint), part("sender", EntryType::bonus_mint),
                     part("receiver", EntryType::burn));
-    TRY(auto rows, database.run(SELECT, {to_hex0x(Address{}), last.empty() ? -1 : last[0].number(1),
-                                         last.empty() ? 0 : last[0].number(2), SUPPLY_BATCH}));
+    TRY(auto rows, database.run(SELECT, {to_hex0x(Address{}), last.empty() ? -1 : last[0].number("block"),
+                                         last.empty() ? 0 : last[0].number("position"), SUPPLY_BATCH}));
     return rows;
 }
 
 /// Deletes the newest points whose entries the ledger no longer has, and returns true if any.
 Outcome<bool> remove_lost_points(sql::Database& database) {
     TRY(const auto newest, database.run(SELECT_POINTS, {int64_t{1}}));
-    if (newest.empty() || newest[0].number(POINT_VALID_COLUMN) != 0) {
+    if (newest.empty() || newest[0].flag("valid")) {
         return false;
     }
     TRY(const auto points, database.run(SELECT_POINTS, {SUPPLY_BATCH}));
     sql::Executions slots;
-    for (size_t i = 0; i < points.size() && points[i].number(POINT_VALID_COLUMN) == 0; ++i) {
-        slots.push_back({points[i].number(0)});
+    for (size_t i = 0; i < points.size() && points[i].number("valid") == 0; ++i) {
+        slots.push_back({points[i].number("slot")});
     }
     TRY_VOID(database.write_each("DELETE FROM supply_points WHERE slot = $1", std::move(slots)));
     return true;
@@ -72,18 +71,18 @@ Outcome<bool> record_supply(sql::Database& database) {
     if (restored) {
         return true;
     }
-    uint256 supply = last.empty() ? uint256{} : amount_in(last[0], 3);
-    int64_t slot = last.empty() ? 0 : last[0].number(0);
+    uint256 supply = last.empty() ? uint256{} : last[0].amount("supply");
+    int64_t slot = last.empty() ? 0 : last[0].number("slot");
     sql::Executions points;
     for (const sql::Row& row : changes) {
-        const bool burn = row.number(5) == static_cast<int64_t>(EntryType::burn);
-        supply = burn ? supply - amount_in(row, 4) : supply + amount_in(row, 4);
-        if (row.number(3) / SLOT_MS > slot || points.empty()) {
+        const bool burn = row.number("type") == static_cast<int64_t>(EntryType::burn);
+        supply = burn ? supply - row.amount("amount") : supply + row.amount("amount");
+        if (row.number("at_ms") / SLOT_MS > slot || points.empty()) {
             points.emplace_back();
         }
-        slot = std::max(slot, row.number(3) / SLOT_MS);
-        points.back() = {slot,        row.number(0), row.number(1),
-                         row.text(2), row.number(3), supply.to_decimal()};
+        slot = std::max(slot, row.number("at_ms") / SLOT_MS);
+        points.back() = {slot,        row.number("block"), row.number("position"),
+                         row.text("tx"), row.number("at_ms"), supply.to_decimal()};
     }
     TRY_VOID(database.write_each(UPSERT_POINT, std::move(points)));
     return std::ssize(changes) == SUPPLY_BATCH;
@@ -93,7 +92,7 @@ Outcome<bool> record_supply(sql::Database& database) {
 
 Outcome<bool> advance_supply(sql::Database& database) {
     TRY(const auto last, database.run(SELECT_POINTS, {int64_t{1}}));
-    if (last.empty() || last[0].number(POINT_VALID_COLUMN) != 0) {
+    if (last.empty() || last[0].flag("valid")) {
         TRY(const auto changes, read_supply_changes(database, last));
         if (changes.empty()) {
             return false;
@@ -109,14 +108,14 @@ Outcome<uint256> supply_before(sql::Database& database, int64_t at_ms) {
     TRY(const auto rows,
         database.run("SELECT supply FROM supply_points WHERE slot < $1 ORDER BY slot DESC LIMIT 1",
                      {at_ms / SLOT_MS}));
-    return rows.empty() ? uint256{} : amount_in(rows[0], 0);
+    return rows.empty() ? uint256{} : rows[0].amount();
 }
 
 Outcome<uint256> current_supply(sql::Database& database) {
     // The zero address sends every mint and receives every burn.
     TRY(const auto rows,
         database.run("SELECT amount FROM balances WHERE address = $1", {to_hex0x(Address{})}));
-    return rows.empty() ? uint256{} : uint256{} - amount_in(rows[0], 0);
+    return rows.empty() ? uint256{} : uint256{} - rows[0].amount();
 }
 
 }  // namespace otento::social

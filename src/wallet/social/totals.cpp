@@ -32,8 +32,8 @@ Outcome<std::vector<Totals>> read_totals(sql::Database& database, std::string_vi
     std::vector<Totals> out(found.size());
     for (size_t i = 0; i < found.size(); ++i) {
         for (const sql::Row& row : found[i]) {
-            out[i].emplace_hint(out[i].end(), row.text(0),
-                                Total{.count = row.number(1), .amount = amount_in(row, 2)});
+            out[i].emplace_hint(out[i].end(), row.text("name"),
+                                Total{.count = row.number("count"), .amount = row.amount("amount")});
         }
     }
     return out;
@@ -107,7 +107,7 @@ Outcome<void> TotalChanges::store(sql::Database& database) {
     sql::Executions deleted;
     for (size_t i = 0; i < keys.size(); ++i) {
         for (const sql::Row& row : stored[i]) {
-            totals[i] += {.count = row.number(0), .amount = amount_in(row, 1)};
+            totals[i] += {.count = row.number("count"), .amount = row.amount("amount")};
         }
         if (totals[i].count == 0) {
             deleted.push_back(std::move(keys[i]));

@@ -10,11 +10,6 @@ using payments::Error;
 using payments::Outcome;
 using payments::User;
 
-/// Returns the amount in a column, or zero if the column is empty.
-[[nodiscard]] inline uint256 amount_in(const sql::Row& row, size_t column) {
-    return uint256::parse(row.text(column)).value_or(uint256{});
-}
-
 /// Selects a page of a list.
 struct PageRequest {
     std::string after{};  ///< The value of Page::next from the previous page, or empty.

@@ -2,35 +2,16 @@
 #pragma once
 
 #include <common/base/result.hpp>
+#include <wallet/sql/row.hpp>
 
 #include <cstdint>
 #include <initializer_list>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 namespace otento::sql {
-
-/// A statement parameter or a column value: text or a 64-bit integer.
-using Value = std::variant<std::string, int64_t>;
-
-/// One row of a query result.
-class Row {
-  public:
-    explicit Row(std::vector<Value> values) : values_(std::move(values)) {}
-
-    /// Returns the column with this zero-based index as text. NULL is returned as an empty string.
-    [[nodiscard]] std::string text(size_t column) const;
-    /// Returns the column with this zero-based index as an integer. NULL and text are returned as
-    /// 0.
-    [[nodiscard]] int64_t number(size_t column) const;
-    [[nodiscard]] size_t size() const noexcept { return values_.size(); }
-
-  private:
-    std::vector<Value> values_;
-};
 
 /// The lists of values with which Database::run_each() executes a statement.
 using Executions = std::vector<std::vector<Value>>;

@@ -23,7 +23,7 @@ class DatabaseTest : public ::testing::Test {
     }
     int64_t sum(const std::string& name) {
         const auto rows = *database->run("SELECT sum FROM sums WHERE name = $1", {name});
-        return rows.empty() ? -1 : rows[0].number(0);
+        return rows.empty() ? -1 : rows[0].number();
     }
 
     std::string folder;
@@ -68,7 +68,7 @@ TEST_F(DatabaseTest, serializes_concurrent_writers) {
                 EXPECT_TRUE(transact(**lease, [&]() -> DbResult<void> {
                     TRY(const auto rows, (*lease)->run("SELECT sum FROM sums WHERE name = 'x'"));
                     TRY_VOID((*lease)->run("UPDATE sums SET sum = $1 WHERE name = 'x'",
-                                           {rows[0].number(0) + 1}));
+                                           {rows[0].number() + 1}));
                     return {};
                 }));
             }
@@ -110,7 +110,7 @@ TEST_F(DatabaseTest, hides_an_open_transaction_from_the_other_connections_of_a_p
     const auto writer = *pool.acquire();
     const auto reader = *pool.acquire();
     const auto count = [](Database& one) {
-        return one.run("SELECT count(*) FROM sums")->front().number(0);
+        return one.run("SELECT count(*) FROM sums")->front().number();
     };
     ASSERT_TRUE(writer->begin());
     ASSERT_TRUE(writer->write_each("INSERT INTO sums VALUES ($1, 1)", {{"a"}, {"b"}}));

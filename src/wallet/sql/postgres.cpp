@@ -361,7 +361,7 @@ class Postgres final : public Database {
             }
             for (size_t first = 0; first < results.size(); first += SET_EXECUTIONS_MAX) {
                 for (Row& row : receive(failure)) {
-                    const auto execution = static_cast<size_t>(row.number(row.size() - 1));
+                    const auto execution = row.natural("execution");
                     results.at(first + execution - 1).push_back(std::move(row));
                 }
             }
@@ -399,13 +399,20 @@ class Postgres final : public Database {
             return Err(failure_of(result.get()));
         }
         std::vector<Row> out;
+        if (PQntuples(result.get()) == 0) {
+            return out;
+        }
+        const auto names = std::make_shared<std::vector<std::string>>();
+        for (int column = 0; column < PQnfields(result.get()); ++column) {
+            names->emplace_back(PQfname(result.get(), column));
+        }
         for (int row = 0; row < PQntuples(result.get()); ++row) {
-            out.push_back(row_of(result.get(), row));
+            out.emplace_back(names, values_of(result.get(), row));
         }
         return out;
     }
 
-    static Row row_of(const PGresult* result, int row) {
+    static std::vector<Value> values_of(const PGresult* result, int row) {
         std::vector<Value> out;
         out.reserve(static_cast<size_t>(PQnfields(result)));
         for (int column = 0; column < PQnfields(result); ++column) {
@@ -419,7 +426,7 @@ class Postgres final : public Database {
                 out.emplace_back(std::string(text));
             }
         }
-        return Row(std::move(out));
+        return out;
     }
 
     PGconn* connection_;

@@ -70,8 +70,10 @@ class SqliteConnection {
         }
         std::vector<Row> out;
         int code = SQLITE_ROW;
+        ColumnNames names;
         while ((code = sqlite3_step(statement)) == SQLITE_ROW) {
-            out.push_back(row_of(statement));
+            names = names ? names : column_names(statement);
+            out.emplace_back(names, values_of(statement));
         }
         auto failure = code == SQLITE_DONE ? Failure{} : failure_of(code);
         sqlite3_reset(statement);
@@ -160,7 +162,19 @@ class SqliteConnection {
             sqlite3_bind_int64(statement, index, std::get<int64_t>(value));
         }
     }
-    static Row row_of(sqlite3_stmt* statement) {
+    /// A statement can change its columns only with the schema, so its first row decides.
+    const ColumnNames& column_names(sqlite3_stmt* statement) {
+        ColumnNames& known = column_names_[statement];
+        if (!known || std::ssize(*known) != sqlite3_column_count(statement)) {
+            std::vector<std::string> names;
+            for (int i = 0; i < sqlite3_column_count(statement); ++i) {
+                names.emplace_back(sqlite3_column_name(statement, i));
+            }
+            known = std::make_shared<const std::vector<std::string>>(std::move(names));
+        }
+        return known;
+    }
+    static std::vector<Value> values_of(sqlite3_stmt* statement) {
         std::vector<Value> out;
         for (int i = 0; i < sqlite3_column_count(statement); ++i) {
             if (sqlite3_column_type(statement, i) == SQLITE_INTEGER) {
@@ -171,12 +185,13 @@ class SqliteConnection {
                 out.emplace_back(std::string(text == nullptr ? "" : text, size));
             }
         }
-        return Row(std::move(out));
+        return out;
     }
 
     sqlite3* handle_;
     bool durable_ = true;
     std::map<std::string, sqlite3_stmt*, std::less<>> statements_;
+    std::map<sqlite3_stmt*, ColumnNames> column_names_;
 };
 
 class SqliteWriter {
@@ -312,16 +327,6 @@ class Sqlite final : public Database {
 };
 
 }  // namespace
-
-std::string Row::text(size_t column) const {
-    const auto* text = std::get_if<std::string>(&values_.at(column));
-    return text == nullptr ? std::to_string(std::get<int64_t>(values_[column])) : *text;
-}
-
-int64_t Row::number(size_t column) const {
-    const auto* number = std::get_if<int64_t>(&values_.at(column));
-    return number == nullptr ? 0 : *number;
-}
 
 Result<std::unique_ptr<Database>, std::string> open_database(const std::string& location) {
     return is_postgres(location) ? open_postgres(location) : open_sqlite(location, nullptr);

@@ -37,8 +37,8 @@ constexpr std::string_view UPSERT_GRANT = R"(
                       THEN allowance_grants.amount ELSE excluded.amount END)";
 
 constexpr std::string_view SELECT_QUEUED_USER = R"(
-    SELECT p.address, p.active, {}, g.first_day, g.amount, g.revoked, g.changes,
-           (SELECT 1 FROM allowance_batches WHERE payment = g.payment), g.expired_day
+    SELECT p.address, p.active, {} AS wanted, g.first_day, g.amount, g.revoked, g.changes,
+           (SELECT 1 FROM allowance_batches WHERE payment = g.payment) AS unconfirmed, g.expired_day
     FROM people p LEFT JOIN allowance_grants g ON g.address = p.address WHERE p.id = $1)";
 
 constexpr std::string_view SELECT_GIVEN =
@@ -82,9 +82,9 @@ Outcome<std::vector<std::string>> take_queued_users(sql::Database& database) {
     std::vector<std::string> out;
     sql::Executions keys;
     for (const sql::Row& row : rows) {
-        keys.push_back({row.text(0)});
-        if (row.text(0) != payments::TREASURY_ID) {
-            out.push_back(row.text(0));
+        keys.push_back({row.text()});
+        if (row.text() != payments::TREASURY_ID) {
+            out.push_back(row.text());
         }
     }
     TRY_VOID(database.write_each("DELETE FROM allowance_queue WHERE person = $1", std::move(keys)));
@@ -109,22 +109,22 @@ Outcome<std::vector<Change>> plan_changes(const Services& services, const Schedu
     for (size_t i = 0; i < ids.size(); ++i) {
         for (const sql::Row& row : found[i]) {
             Change change{
-                .user_id = ids[i], .grant = {.address = row.text(0)}, .number = row.number(6)};
-            const bool was_granted = row.number(3) == day;
-            const bool was_revoked = row.number(5) != 0;
-            if (row.number(7) != 0) {
+                .user_id = ids[i], .grant = {.address = row.text("address")}, .number = row.number("changes")};
+            const bool was_granted = row.number("first_day") == day;
+            const bool was_revoked = row.flag("revoked");
+            if (row.flag("unconfirmed")) {
                 busy.push_back(ids[i]);
-            } else if (row.number(1) == 0) {
+            } else if (row.number("active") == 0) {
                 out.push_back(std::move(change));
-            } else if (is_running && (!was_granted || (was_revoked && row.number(8) != day))) {
-                const std::string amount = row.text(was_granted ? 4 : 2);
+            } else if (is_running && (!was_granted || (was_revoked && row.number("expired_day") != day))) {
+                const std::string amount = row.text(was_granted ? "amount" : "wanted");
                 change.grant.first_day = day;
                 change.value = change.grant.amount =
                     amount.empty() ? schedule.amount : stored_amount(amount);
                 if (!was_granted) {
                     // A user who returns in a later period counts like one who joins.
                     first_grants.push_back({ids[i], change.value,
-                                            was_revoked ? uint256{} : stored_amount(row.text(4))});
+                                            was_revoked ? uint256{} : row.amount("amount")});
                 }
                 out.push_back(std::move(change));
             }
@@ -147,7 +147,7 @@ Outcome<void> subtract_given(sql::Database& database, const Schedule& schedule,
     }
     sql::Executions keys;
     for (const Change& change : changes) {
-        keys.push_back({change.grant.address, start[0].number(0), start[0].number(1)});
+        keys.push_back({change.grant.address, start[0].number("block"), start[0].number("log_index")});
     }
     static const std::string QUERY = fmt::format(SELECT_GIVEN, payments::ENTRY_TYPE,
                                                  static_cast<int>(payments::EntryType::bonus));
@@ -155,7 +155,7 @@ Outcome<void> subtract_given(sql::Database& database, const Schedule& schedule,
     for (size_t i = 0; i < changes.size(); ++i) {
         uint256& value = changes[i].value;
         for (const sql::Row& row : given[i]) {
-            value = value - std::min(value, stored_amount(row.text(0)));
+            value = value - std::min(value, row.amount());
         }
     }
     return {};
@@ -214,13 +214,13 @@ Outcome<std::string> submit_changes(const Services& services, Schedule& schedule
 }
 
 Outcome<void> retry_batch(const Services& services, Schedule& schedule, const sql::Row& batch) {
-    const std::vector<std::string> users = split_words(batch.text(1));
+    const std::vector<std::string> users = split_words(batch.text("people"));
     sql::Executions keys;
     for (const std::string& id : users) {
         keys.push_back({id});
     }
     TRY_VOID(services.database.write_each(UNDO_GRANT, std::move(keys)));
-    schedule.failure = batch.text(3);
+    schedule.failure = batch.text("failure");
     schedule.retry_ms = services.now_ms + ALLOWANCE_RETRY_MS;
     return queue_users(services.database, users, Waiting::for_retry);
 }
@@ -228,8 +228,8 @@ Outcome<void> retry_batch(const Services& services, Schedule& schedule, const sq
 Outcome<void> announce_batch(sql::Database& database, const Schedule& schedule,
                              const sql::Row& batch) {
     std::vector<payments::Event> events;
-    const uint256 amount = stored_amount(batch.text(4));
-    for (const std::string& id : split_words(batch.text(1))) {
+    const uint256 amount = batch.amount("amount");
+    for (const std::string& id : split_words(batch.text("people"))) {
         events.push_back({.id = fmt::format("{} {} {}", payments::ALLOWANCE_RENEWED,
                                             schedule.period.first_day, id),
                           .type = std::string(payments::ALLOWANCE_RENEWED),
@@ -284,12 +284,12 @@ Outcome<bool> finish_batches(const Services& services, Schedule& schedule) {
     sql::Database& database = services.database;
     TRY(const auto batches, database.run(SELECT_FINISHED_BATCHES, {BATCHES_PER_RUN}));
     for (const sql::Row& batch : batches) {
-        if (batch.text(2) == to_string(payments::Payment::State::failed)) {
+        if (batch.text("state") == to_string(payments::Payment::State::failed)) {
             TRY_VOID(retry_batch(services, schedule, batch));
-        } else if (batch.text(5) != REVOCATION_LABEL) {
+        } else if (batch.text("category") != REVOCATION_LABEL) {
             TRY_VOID(announce_batch(database, schedule, batch));
         }
-        TRY_VOID(database.run("DELETE FROM allowance_batches WHERE payment = $1", {batch.text(0)}));
+        TRY_VOID(database.run("DELETE FROM allowance_batches WHERE payment = $1", {batch.text("payment")}));
     }
     if (!batches.empty()) {
         TRY_VOID(database.run("UPDATE allowance_queue SET waiting = 0 WHERE waiting = 1"));
@@ -299,9 +299,9 @@ Outcome<bool> finish_batches(const Services& services, Schedule& schedule) {
 
 Outcome<uint64_t> count_pending_grants(sql::Database& database) {
     TRY(const auto rows, database.run(R"(
-        SELECT (SELECT count(DISTINCT person) FROM allowance_queue),
-               (SELECT CAST(sum(size) AS BIGINT) FROM allowance_batches))"));
-    return static_cast<uint64_t>(rows[0].number(0) + rows[0].number(1));
+        SELECT (SELECT count(DISTINCT person) FROM allowance_queue) AS queued,
+               (SELECT CAST(sum(size) AS BIGINT) FROM allowance_batches) AS sent)"));
+    return static_cast<uint64_t>(rows[0].number("queued") + rows[0].number("sent"));
 }
 
 }  // namespace otento::treasury

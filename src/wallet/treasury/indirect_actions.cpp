@@ -18,7 +18,7 @@ Outcome<payments::LimitUsage> read_highest_usage(const Services& services) {
             {static_cast<int64_t>(services.now_ms - payments::APPROVAL_WINDOW_MS)}));
     for (const sql::Row& admin : admins) {
         TRY(const auto usage,
-            payments::read_limit_usage(services.database, admin.text(0), services.now_ms));
+            payments::read_limit_usage(services.database, admin.text(), services.now_ms));
         out.used = std::max(out.used, usage.used);
     }
     return out;

@@ -82,13 +82,13 @@ Outcome<bool> run_reversals(api::Context& /*context*/, sql::Database& database) 
 
 Outcome<void> require_current_index(api::Context& context, sql::Database& database) {
     constexpr std::string_view SELECT = R"(
-        SELECT value, (SELECT 1 FROM payments WHERE state = 'sending' AND replay > 0 LIMIT 1)
+        SELECT value, (SELECT 1 FROM payments WHERE state = 'sending' AND replay > 0 LIMIT 1) AS replaying
         FROM marks WHERE name = $1)";
     const payments::IndexStatus index = context.outbox.status();
     TRY(const auto rows, database.run(SELECT, {std::string(payments::NEXT_EVENT_BLOCK_KEY)}));
     // A stored position before the indexer's shows a restore that the indexer has not noticed yet.
-    if (index.recovering || !index.verified || rows.empty() || rows[0].number(1) != 0 ||
-        payments::stored_amount(rows[0].text(0)) <= uint256(index.indexed)) {
+    if (index.recovering || !index.verified || rows.empty() || rows[0].flag("replaying") ||
+        rows[0].amount("value") <= uint256(index.indexed)) {
         return Err(Error(
             payments::CHAIN_UNAVAILABLE,
             "the wallet is catching up with the ledger; retry with the same Idempotency-Key"));

@@ -186,17 +186,17 @@ Outcome<Progress> settle_leavers(const Services& services) {
         TRY_VOID(payments::lock_users(database));
         TRY(const auto returned, database.run(SELECT_RETURNED_LEAVERS));
         for (const sql::Row& row : returned) {
-            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), row.text(0)));
+            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), row.text()));
         }
         TRY(const payments::Company company, payments::read_company(database, services.coin));
         TRY(const auto rows, database.run(SELECT_DUE_LEAVERS, due_leaver_values(services.now_ms)));
         for (const sql::Row& row : rows) {
             TRY_VOID(settle_leaver(services,
-                                   {.user_id = row.text(0),
-                                    .key = fmt::format("leaver {} {}", row.text(0), row.number(1)),
-                                    .attempts = row.number(2),
-                                    .payment_id = row.text(3),
-                                    .left_ms = static_cast<uint64_t>(row.number(1))},
+                                   {.user_id = row.text("person"),
+                                    .key = fmt::format("leaver {} {}", row.text("person"), row.number("at_ms")),
+                                    .attempts = row.number("attempts"),
+                                    .payment_id = row.text("payment"),
+                                    .left_ms = row.natural("at_ms")},
                                    company));
         }
         return Progress{.more = std::ssize(rows) == LEAVERS_PER_RUN};

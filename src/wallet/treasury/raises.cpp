@@ -11,7 +11,6 @@
 namespace otento::treasury {
 namespace {
 
-using payments::stored_amount;
 
 /// The most users that the description of a raise names.
 constexpr size_t NAMED_USERS_MAX = 5;
@@ -59,7 +58,7 @@ Outcome<std::vector<Raise>> read_waiting(sql::Database& database, const std::str
                                       {proposal_id}));
     std::vector<Raise> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.user_id = row.text(0), .increase = stored_amount(row.text(1))});
+        out.push_back({.user_id = row.text("person"), .increase = row.amount("increase")});
     }
     std::ranges::sort(out, std::greater{}, &Raise::increase);
     return out;
@@ -87,7 +86,7 @@ Outcome<std::set<std::string>> count_raises(const Services& services,
     for (size_t i = 0; i < grants.size(); ++i) {
         for (const sql::Row& row : found[i]) {
             const FirstGrant& grant = grants[i];
-            const uint256 counted = std::max(grant.previous, stored_amount(row.text(0)));
+            const uint256 counted = std::max(grant.previous, row.amount());
             if (grant.amount > counted) {
                 raises.push_back({grant.user_id, grant.amount - counted, grant.amount});
             } else {
@@ -126,9 +125,9 @@ Outcome<void> update_raise_proposals(const Services& services) {
     TRY(const auto open, services.database.run("SELECT id FROM proposals WHERE kind = $1",
                                                {std::string(RAISE_ACTION)}));
     for (const sql::Row& proposal : open) {
-        TRY(const auto waiting, read_waiting(services.database, proposal.text(0)));
+        TRY(const auto waiting, read_waiting(services.database, proposal.text()));
         if (waiting.empty()) {
-            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), proposal.text(0)));
+            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), proposal.text()));
         }
     }
     TRY(const auto raises, read_waiting(services.database, ""));

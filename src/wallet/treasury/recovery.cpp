@@ -121,15 +121,15 @@ Outcome<void> recover_allowances(const Services& services, Schedule& schedule) {
     size_t recovered = 0;
     for (size_t i = 0; i < rows.size() && recovered < RECOVERED_GRANTS_PER_RUN; ++i) {
         const sql::Row& row = rows[i];
-        Bytes raw = from_hex(row.text(2)).value_or(Bytes{});
+        Bytes raw = from_hex(row.text("raw")).value_or(Bytes{});
         const auto transaction = types::decode_transaction(raw).value_or(types::Transaction{});
         const LostTransaction lost{
             .raw = std::move(raw),
-            .call = {.sender = fixed_from_hex<20>(row.text(1)).value_or(Address{}),
+            .call = {.sender = row.address("sender"),
                      .data = transaction.data},
             .nonce = static_cast<int64_t>(transaction.nonce),
-            .block = row.number(3),
-            .log_index = row.number(4)};
+            .block = row.number("block"),
+            .log_index = row.number("log_index")};
         if (const auto period = period_in(transaction.data)) {
             TRY_VOID(recover_renewal(database, lost, *period, schedule));
             recovered = RECOVERED_GRANTS_PER_RUN;
@@ -143,7 +143,7 @@ Outcome<void> recover_allowances(const Services& services, Schedule& schedule) {
         } else {
             TRY_VOID(database.run(
                 "UPDATE lost_transactions SET examined = 1 WHERE ref = $1 AND sender = $2",
-                {row.text(0), row.text(1)}));
+                {row.text("ref"), row.text("sender")}));
         }
     }
     return {};

@@ -28,12 +28,12 @@ Outcome<std::optional<ReminderPage>> claim_reminder_page(sql::Database& database
     TRY(const sql::Row row,
         read_schedule_row(database, "s.reminded_day, s.reminded_person, s.reminding_ms"));
     const Schedule schedule = schedule_from_row(row, now_ms);
-    const std::string cursor = row.text(SCHEDULE_COLUMN_COUNT + 1);
-    const int64_t claimed_ms = row.number(SCHEDULE_COLUMN_COUNT + 2);
+    const std::string cursor = row.text("reminded_person");
+    const int64_t claimed_ms = row.number("reminding_ms");
     if (schedule.interval == Interval::off || schedule.is_due(now_ms) ||
         now_ms + REMINDER_LEAD_MS < schedule.renews_ms ||
         now_ms < schedule.renewed_ms + REMINDER_QUIET_MS ||
-        row.number(SCHEDULE_COLUMN_COUNT) == schedule.period.first_day ||
+        row.number("reminded_day") == schedule.period.first_day ||
         !is_over(static_cast<uint64_t>(claimed_ms), REMINDER_CLAIM_MS, now_ms)) {
         return std::optional<ReminderPage>{};
     }
@@ -52,8 +52,8 @@ Outcome<std::optional<ReminderPage>> claim_reminder_page(sql::Database& database
              REMINDER_PAGE_USERS}));
     ReminderPage out{.period = schedule.period, .expires_ms = schedule.renews_ms};
     for (const sql::Row& user : users) {
-        out.user_ids.push_back(user.text(0));
-        out.addresses.push_back(fixed_from_hex<20>(user.text(1)).value_or(Address{}));
+        out.user_ids.push_back(user.text("id"));
+        out.addresses.push_back(user.address("address"));
     }
     return std::optional(std::move(out));
 }

@@ -26,20 +26,20 @@ struct AllowanceState {
 
 Outcome<AllowanceState> read_allowance_state(const Services& services) {
     static const std::string OTHERS = fmt::format(
-        R"(CASE WHEN {} THEN 1 END,
-           (SELECT min(waiting) + 1 FROM allowance_queue), (SELECT max(waiting) FROM allowance_queue),
-           (SELECT 1 FROM allowance_batches LIMIT 1),
-           (SELECT state FROM payments WHERE id = s.payment), {})",
+        R"(CASE WHEN {} THEN 1 END AS lost,
+           (SELECT min(waiting) + 1 FROM allowance_queue) AS first_waiting,
+           (SELECT max(waiting) FROM allowance_queue) AS last_waiting,
+           (SELECT 1 FROM allowance_batches LIMIT 1) AS batches,
+           (SELECT state FROM payments WHERE id = s.payment) AS renewal_state, {} AS outdated)",
         HAS_LOST_CALLS, HAS_OUTDATED_RAISES);
     TRY(const sql::Row row, read_schedule_row(services.database, OTHERS));
-    constexpr size_t FIRST = SCHEDULE_COLUMN_COUNT;
     return AllowanceState{.schedule = schedule_from_row(row, services.now_ms),
-                          .has_lost_calls = row.number(FIRST) != 0,
-                          .has_queue = row.number(FIRST + 1) == 1,
-                          .has_retries = row.number(FIRST + 2) == 2,
-                          .has_batches = row.number(FIRST + 3) != 0,
-                          .has_outdated_raises = row.number(FIRST + 5) != 0,
-                          .renewal_state = row.text(FIRST + 4)};
+                          .has_lost_calls = row.flag("lost"),
+                          .has_queue = row.number("first_waiting") == 1,
+                          .has_retries = row.number("last_waiting") == 2,
+                          .has_batches = row.flag("batches"),
+                          .has_outdated_raises = row.flag("outdated"),
+                          .renewal_state = row.text("renewal_state")};
 }
 
 /// Returns true if a payment that sets allowances or starts a period is pending.

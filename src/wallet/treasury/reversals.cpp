@@ -51,23 +51,23 @@ constexpr std::string_view UPDATE_REVERSAL = R"(
 Outcome<std::optional<User>> owner_of_address(sql::Database& database, const std::string& address) {
     TRY(const auto rows,
         database.run("SELECT id, merged_into FROM people WHERE address = $1", {address}));
-    if (rows.empty() || rows[0].text(0) == payments::TREASURY_ID) {
+    if (rows.empty() || rows[0].text("id") == payments::TREASURY_ID) {
         return std::optional<User>{};
     }
-    return payments::find_user(database, rows[0].text(rows[0].text(1).empty() ? 0 : 1));
+    return payments::find_user(database, rows[0].text(rows[0].text("merged_into").empty() ? 0 : 1));
 }
 
 /// Returns a key for the payment in a row of SELECT_REVERSIBLE_ENTRY, which users cannot predict.
 /// It is derived from the payment's reference, and its input format must not change.
 std::string identify_original(const AdminContext& context, const std::string& transaction,
                               const sql::Row& entry) {
-    const Bytes raw = from_hex(entry.text(4)).value_or(Bytes{});
+    const Bytes raw = from_hex(entry.text("raw")).value_or(Bytes{});
     const Bytes data = types::decode_transaction(raw).value_or(types::Transaction{}).data;
-    const size_t plain_bytes = entry.text(0) == "bonus" ? PLAIN_BONUS_BYTES : 4 + 2 * Hash::SIZE;
+    const size_t plain_bytes = entry.text("kind") == "bonus" ? PLAIN_BONUS_BYTES : 4 + 2 * Hash::SIZE;
     const std::string identity =
         data.size() > plain_bytes ? payments::reference_in(data) : transaction;
     return to_hex(crypto::keccak256(bytes_of(fmt::format(
-        "reversal\n{}\n{}\n{}", context.coin.reference_secret, entry.text(1), identity))));
+        "reversal\n{}\n{}\n{}", context.coin.reference_secret, entry.text("sender"), identity))));
 }
 
 /// Returns the request for the next attempt. Both users must be known.
@@ -104,8 +104,8 @@ Error lacks_coins(const AdminContext& context, const Reversal& reversal, const u
 /// Sets the fields that depend on earlier attempts and on the two accounts.
 Outcome<void> check_reversal(const AdminContext& context, Reversal& out) {
     TRY(const auto earlier, context.database.run(SELECT_EARLIER_REVERSAL, {out.original}));
-    const std::string state = earlier.empty() ? "" : earlier[0].text(1);
-    out.attempts = earlier.empty() ? 0 : earlier[0].number(0);
+    const std::string state = earlier.empty() ? "" : earlier[0].text("state");
+    out.attempts = earlier.empty() ? 0 : earlier[0].number("attempt");
     if (state == to_string(Payment::State::sending)) {
         out.problem = Error(ALREADY_REVERSED, "the transaction is already being reversed");
         return {};
@@ -231,20 +231,20 @@ Outcome<Submission> create_reversals(const AdminContext& context,
 
 Outcome<void> update_reversal(sql::Database& database, const std::string& payment_id) {
     TRY(const auto rows, database.run(UPDATE_REVERSAL, {payment_id}));
-    if (rows.empty() || rows[0].text(0) != to_string(Payment::State::done)) {
+    if (rows.empty() || rows[0].text("state") != to_string(Payment::State::done)) {
         return {};
     }
     const sql::Row& row = rows[0];
-    for (const std::string& user_id : {row.text(5), row.text(6)}) {
+    for (const std::string& user_id : {row.text("sender"), row.text("receiver")}) {
         TRY_VOID(payments::record_event(
             database,
-            {.id = fmt::format("{} {} {}", payments::PAYMENT_REVERSED, row.text(2), user_id),
+            {.id = fmt::format("{} {} {}", payments::PAYMENT_REVERSED, row.text("tx"), user_id),
              .type = std::string(payments::PAYMENT_REVERSED),
              .user_id = user_id,
-             .actor_id = row.text(4),
-             .subject = row.text(2),
-             .amount = payments::stored_amount(row.text(7)),
-             .text = row.text(3)}));
+             .actor_id = row.text("person"),
+             .subject = row.text("tx"),
+             .amount = row.amount("amount"),
+             .text = row.text("reason")}));
     }
     return {};
 }
@@ -261,15 +261,15 @@ Outcome<Reversal> preview_reversal(const AdminContext& context, std::string_view
                          "no confirmed payment has this transaction hash"));
     }
     const sql::Row& entry = entries[0];
-    out.kind = entry.text(1) == NOBODY ? "mint" : entry.text(2) == NOBODY ? "burn" : entry.text(0);
-    out.amount = payments::stored_amount(entry.text(3));
-    TRY(out.from, owner_of_address(context.database, entry.text(1)));
-    TRY(out.to, owner_of_address(context.database, entry.text(2)));
+    out.kind = entry.text("sender") == NOBODY ? "mint" : entry.text("receiver") == NOBODY ? "burn" : entry.text("kind");
+    out.amount = entry.amount("amount");
+    TRY(out.from, owner_of_address(context.database, entry.text("sender")));
+    TRY(out.to, owner_of_address(context.database, entry.text("receiver")));
     if (!out.from || !out.to || entries.size() != 1 || out.amount.is_zero()) {
         out.problem = Error(REVERSAL_NOT_POSSIBLE,
                             "only a bonus or transfer between two users can be reversed; refund a "
                             "redemption on the rewards page");
-    } else if (out.kind == "transfer" && entry.text(5) == payments::REVERSAL_CATEGORY) {
+    } else if (out.kind == "transfer" && entry.text("category") == payments::REVERSAL_CATEGORY) {
         out.problem = Error(REVERSAL_NOT_POSSIBLE, "the transaction is itself a reversal");
     } else {
         out.original = identify_original(context, out.transaction, entry);
@@ -328,7 +328,7 @@ Outcome<Submission> approve_reversal(const AdminContext& context, payments::Audi
 Outcome<void> update_reversals(sql::Database& database) {
     TRY(const auto changed, database.run(SELECT_CHANGED_REVERSALS));
     for (const sql::Row& row : changed) {
-        TRY_VOID(sql::transact(database, [&] { return update_reversal(database, row.text(0)); }));
+        TRY_VOID(sql::transact(database, [&] { return update_reversal(database, row.text()); }));
     }
     return {};
 }

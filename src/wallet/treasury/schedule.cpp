@@ -21,12 +21,12 @@ constexpr std::string_view UPDATE_SCHEDULE = R"(
 // The first part counts all users by their department's override. The second part corrects that for
 // the users who have their own.
 constexpr std::string_view SELECT_BUDGET = R"(
-    SELECT count(*), '',
-           (SELECT amount FROM allowance_overrides WHERE person = '' AND department = p.department)
+    SELECT count(*) AS users, '' AS own_amount,
+           (SELECT amount FROM allowance_overrides WHERE person = '' AND department = p.department) AS shared_amount
     FROM people p WHERE p.active = 1 GROUP BY p.department
     UNION ALL
-    SELECT count(*), o.amount,
-           (SELECT amount FROM allowance_overrides WHERE person = '' AND department = p.department)
+    SELECT count(*) AS users, o.amount AS own_amount,
+           (SELECT amount FROM allowance_overrides WHERE person = '' AND department = p.department) AS shared_amount
     FROM allowance_overrides o CROSS JOIN people p
     WHERE o.person > '' AND p.id = o.person AND p.active = 1 GROUP BY p.department, o.amount)";
 
@@ -77,17 +77,17 @@ Outcome<sql::Row> read_schedule_row(sql::Database& database, std::string_view ot
 }
 
 Schedule schedule_from_row(const sql::Row& row, uint64_t now_ms) {
-    Schedule out{.interval = interval_from(row.text(0)).value_or(Interval::off),
-                 .amount = payments::stored_amount(row.text(1)),
-                 .period = {.first_day = row.number(2), .renewal_day = row.number(3)},
-                 .renews_ms = static_cast<uint64_t>(row.number(4)),
-                 .time_zone = row.text(11),
-                 .zone_changed = row.text(5) != row.text(11),
-                 .renewed_ms = static_cast<uint64_t>(row.number(6)),
-                 .renewals = row.number(7),
-                 .payment = row.text(8),
-                 .failure = row.text(9),
-                 .retry_ms = static_cast<uint64_t>(row.number(10))};
+    Schedule out{.interval = interval_from(row.text("frequency")).value_or(Interval::off),
+                 .amount = row.amount("amount"),
+                 .period = {.first_day = row.number("first_day"), .renewal_day = row.number("renewal_day")},
+                 .renews_ms = row.natural("renews_ms"),
+                 .time_zone = row.text("company_zone"),
+                 .zone_changed = row.text("time_zone") != row.text("company_zone"),
+                 .renewed_ms = row.natural("renewed_ms"),
+                 .renewals = row.number("renewals"),
+                 .payment = row.text("payment"),
+                 .failure = row.text("failure"),
+                 .retry_ms = row.natural("retry_ms")};
     if (out.zone_changed && now_ms < out.renews_ms) {
         // If the new zone's midnight has passed, the old one applies, so the change renews nothing.
         const uint64_t moved_ms = midnight_ms(out.period.renewal_day, out.zone());
@@ -124,22 +124,22 @@ Outcome<uint256> allowance_of(sql::Database& database, const Schedule& schedule,
     static const std::string QUERY =
         fmt::format("SELECT {} FROM people p WHERE p.id = $1", USER_OVERRIDE);
     TRY(const auto rows, database.run(QUERY, {user_id}));
-    return rows.empty() || rows[0].text(0).empty() ? schedule.amount
-                                                   : payments::stored_amount(rows[0].text(0));
+    return rows.empty() || rows[0].text().empty() ? schedule.amount
+                                                   : rows[0].amount();
 }
 
 Outcome<Budget> read_budget(sql::Database& database, const uint256& amount) {
     TRY(const auto rows, database.run(SELECT_BUDGET));
     Budget out;
     for (const sql::Row& row : rows) {
-        const auto count = static_cast<uint64_t>(row.number(0));
-        const uint256 shared = row.text(2).empty() ? amount : payments::stored_amount(row.text(2));
-        if (row.text(1).empty()) {
+        const auto count = row.natural("users");
+        const uint256 shared = row.text("shared_amount").empty() ? amount : row.amount("shared_amount");
+        if (row.text("own_amount").empty()) {
             out.users += count;
             out.total = out.total + shared * uint256(count);
         } else {
             out.total =
-                out.total + (payments::stored_amount(row.text(1)) - shared) * uint256(count);
+                out.total + (row.amount("own_amount") - shared) * uint256(count);
         }
     }
     // The treasury account was counted as a user without a department.
@@ -154,9 +154,9 @@ Outcome<std::vector<Override>> list_overrides(sql::Database& database, const Ove
     TRY(const auto rows, database.run(SELECT, {after.user_id, after.department, limit}));
     std::vector<Override> out;
     for (const sql::Row& row : rows) {
-        out.push_back({.department = row.text(0),
-                       .user_id = row.text(1),
-                       .amount = payments::stored_amount(row.text(2))});
+        out.push_back({.department = row.text("department"),
+                       .user_id = row.text("person"),
+                       .amount = row.amount("amount")});
     }
     return out;
 }

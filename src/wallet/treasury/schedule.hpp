@@ -42,8 +42,7 @@ struct Schedule {
 /// The columns and tables that schedule_from_row() reads.
 inline constexpr std::string_view SCHEDULE_COLUMNS =
     "s.frequency, s.amount, s.first_day, s.renewal_day, s.renews_ms, s.time_zone, s.renewed_ms, "
-    "s.renewals, s.payment, s.failure, s.retry_ms, c.time_zone";
-inline constexpr size_t SCHEDULE_COLUMN_COUNT = 12;
+    "s.renewals, s.payment, s.failure, s.retry_ms, c.time_zone AS company_zone";
 /// Reads the schedule and the further columns `others` in one query. The table is named `s`.
 [[nodiscard]] Outcome<sql::Row> read_schedule_row(sql::Database& database, std::string_view others);
 [[nodiscard]] Schedule schedule_from_row(const sql::Row& row, uint64_t now_ms);

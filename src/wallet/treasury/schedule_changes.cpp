@@ -93,7 +93,7 @@ Outcome<Submission> submit_change(const AdminContext& context, Action action,
                                      {action.user_id, detail_of(action, "department")}));
             std::vector<std::string> recipients;
             for (const sql::Row& row : rows) {
-                recipients.push_back(row.text(0));
+                recipients.push_back(row.text());
             }
             return payments::store_proposal(context, id, action, recipients);
         }
@@ -111,7 +111,7 @@ Outcome<uint256> override_or(sql::Database& database, const Override& key, const
     TRY(const auto rows,
         database.run("SELECT amount FROM allowance_overrides WHERE person = $1 AND department = $2",
                      {key.user_id, key.department}));
-    return rows.empty() ? other : payments::stored_amount(rows[0].text(0));
+    return rows.empty() ? other : rows[0].amount();
 }
 
 Outcome<std::string> describe_override(const AdminContext& context, const Override& change) {
@@ -135,7 +135,7 @@ Outcome<uint256> complete_override(const AdminContext& context, const Override& 
     uint256 fallback = schedule.interval == Interval::off ? uint256{} : schedule.amount;
     if (change.user_id.empty()) {
         TRY(const auto rows, database.run(COUNT_DEPARTMENT, {change.department}));
-        action.recipients = static_cast<uint64_t>(rows[0].number(0));
+        action.recipients = rows[0].natural();
     } else {
         TRY(const auto user, payments::find_user(database, change.user_id));
         if (!user || user->id == payments::TREASURY_ID || (!user->active && change.amount)) {

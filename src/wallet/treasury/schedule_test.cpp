@@ -49,7 +49,7 @@ class ScheduleTest : public payments::AdminFixture {
         ASSERT_TRUE(payments::write_company(*database, {.time_zone = name}));
     }
     int64_t count(const std::string& rows) {
-        return database->run("SELECT count(*) FROM " + rows)->front().number(0);
+        return database->run("SELECT count(*) FROM " + rows)->front().number();
     }
     int64_t periods() { return count("payments WHERE kind = 'period' AND state = 'done'"); }
     uint256 used_by(const User& admin) {

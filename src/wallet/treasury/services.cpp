@@ -12,7 +12,7 @@ namespace {
 // One statement reads all three, because the indexer confirms a payment and lowers the balance at
 // once.
 constexpr std::string_view SELECT_AVAILABLE = R"(
-    SELECT 'balance', amount FROM balances WHERE address = $2
+    SELECT 'balance' AS kind, amount FROM balances WHERE address = $2
     UNION ALL SELECT kind, amount FROM payments
     WHERE state = 'sending' AND signer = $1 AND kind = 'transfer'
     UNION ALL SELECT kind, amount FROM payments
@@ -43,8 +43,8 @@ Outcome<uint256> read_available(sql::Database& database, const User& user) {
     uint256 balance;
     uint256 pending;
     for (const sql::Row& row : rows) {
-        uint256& sum = row.text(0) == "balance" ? balance : pending;
-        sum = sum + payments::stored_amount(row.text(1));
+        uint256& sum = row.text("kind") == "balance" ? balance : pending;
+        sum = sum + row.amount("amount");
     }
     return balance - std::min(balance, pending);
 }

@@ -59,7 +59,7 @@ class AdminFixture : public ::testing::Test {
                 "WHERE kind = 'mint' AND state <> 'failed' AND receiver = $1",
                 {user.id})
             ->front()
-            .number(0);
+            .number();
     }
     static custody::PolicyOptions policy() {
         custody::PolicyOptions out{.chain_id = 1337};

@@ -15,12 +15,12 @@ inline std::vector<PendingPayment> pending_payments(sql::Database& database) {
     ASSERT(rows.has_value());
     std::vector<PendingPayment> out;
     for (const sql::Row& row : *rows) {
-        out.push_back({.id = row.text(0),
-                       .raw = row.text(1),
-                       .transaction = fixed_from_hex<32>(row.text(2)).value_or(Hash{}),
-                       .signer = row.text(3),
-                       .sender = fixed_from_hex<20>(row.text(4)).value_or(Address{}),
-                       .nonce = static_cast<uint64_t>(row.number(5))});
+        out.push_back({.id = row.text("id"),
+                       .raw = row.text("raw"),
+                       .transaction = row.hash("tx"),
+                       .signer = row.text("signer"),
+                       .sender = row.address("address"),
+                       .nonce = row.natural("nonce")});
     }
     return out;
 }

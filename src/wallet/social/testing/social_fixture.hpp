@@ -46,9 +46,9 @@ class SocialFixture : public payments::AdminFixture {
                    SELECT $2, 0, p.tx, 'bonus', s.address, r.address, p.amount, p.category, $3
                    FROM payments p, people s, people r
                    WHERE p.id = $1 AND s.id = p.person AND r.id = p.receiver)",
-                {row.text(0), static_cast<int64_t>(++block), ++time_ms});
+                {row.text(), static_cast<int64_t>(++block), ++time_ms});
             run("UPDATE payments SET state = 'done', block = $2 WHERE id = $1",
-                {row.text(0), static_cast<int64_t>(block)});
+                {row.text(), static_cast<int64_t>(block)});
         }
     }
 
