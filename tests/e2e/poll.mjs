@@ -20,7 +20,7 @@ const PARAMETERS = [
 
 export function servedMethods() {
     const folder = join(ROOT, 'src/server/rpc');
-    const names = readdirSync(folder).filter((name) => name.endsWith('.cpp') && !name.endsWith('_test.cpp'))
+    const names = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.cpp') && !/_test\.cpp$|^testing\//.test(name))
         .flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/"(eth|net|web3|raft|otento|txpool|debug|rpc)_[A-Za-z]+"/g) ?? [])
         .map((quoted) => quoted.slice(1, -1));
     return [...new Set(names)].sort().filter((name) => name !== 'otento_transferLeadership');

@@ -1,8 +1,8 @@
 // Fuzzes the parsers of non-standard request options: state freshness in headers and in the URL
 // query, and trace options.
 #include <common/jsonrpc/params.hpp>
-#include <server/rpc/freshness.hpp>
-#include <server/rpc/trace_config.hpp>
+#include <server/rpc/dispatch/freshness.hpp>
+#include <server/rpc/simulation/trace_config.hpp>
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     using namespace otento;

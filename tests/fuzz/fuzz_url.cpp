@@ -1,6 +1,6 @@
 // Fuzzes the parsers of URLs: a client's request target, and an operator's host names and origins.
 #include <ledger/config/web_names.hpp>
-#include <server/rpc/url.hpp>
+#include <server/rpc/dispatch/url.hpp>
 
 #include <cstddef>
 #include <cstdint>

@@ -2,16 +2,20 @@
 #include <gtest/gtest.h>
 
 #include <cstdio>
+#include <filesystem>
 #include <string>
 #include <string_view>
 
 namespace {
 
-/// Returns the name of the folder that holds the test's file, which is the name of its module.
+/// Returns the module of a test, whose file is below src/GROUP/MODULE or apps/MODULE.
 std::string module_of(const testing::TestInfo& test) {
-    const std::string file = test.file();
-    const std::string folder = file.substr(0, file.rfind('/'));
-    return folder.substr(folder.rfind('/') + 1);
+    std::filesystem::path folder = std::filesystem::path(test.file()).parent_path();
+    while (folder.has_relative_path() && folder.parent_path().filename() != "apps" &&
+           folder.parent_path().parent_path().filename() != "src") {
+        folder = folder.parent_path();
+    }
+    return folder.filename();
 }
 
 /// Prints MODULE.SUITE for each suite. Fails if two modules use the same name for a suite.

@@ -4,7 +4,7 @@
 #include <common/jwt/authorizer.hpp>
 #include <common/net/tls_terminator.hpp>
 #include <ledger/config/options.hpp>
-#include <server/rpc/operator_guard.hpp>
+#include <server/rpc/dispatch/operator_guard.hpp>
 
 #include <memory>
 #include <string>

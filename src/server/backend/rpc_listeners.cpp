@@ -5,9 +5,9 @@
 #include <server/backend/http_modules.hpp>
 #include <server/backend/open_files.hpp>
 #include <server/datadir/datadir.hpp>
-#include <server/rpc/freshness.hpp>
-#include <server/rpc/revert_reasons.hpp>
-#include <server/rpc/url.hpp>
+#include <server/rpc/dispatch/freshness.hpp>
+#include <server/rpc/dispatch/url.hpp>
+#include <server/rpc/simulation/revert_reasons.hpp>
 
 #include <fmt/core.h>
 

@@ -5,8 +5,8 @@
 #include <ledger/config/options.hpp>
 #include <server/backend/operator_access.hpp>
 #include <server/datadir/start_error.hpp>
-#include <server/rpc/dispatcher.hpp>
-#include <server/rpc/http_gateway.hpp>
+#include <server/rpc/dispatch/dispatcher.hpp>
+#include <server/rpc/dispatch/http_gateway.hpp>
 #include <server/runtime/task_threads.hpp>
 
 #include <functional>

@@ -8,7 +8,7 @@
 #include <server/lifecycle/generation_watch.hpp>
 #include <server/lifecycle/run_state.hpp>
 #include <server/rpc/backend.hpp>
-#include <server/rpc/confirmations.hpp>
+#include <server/rpc/events/confirmations.hpp>
 #include <server/runtime/ledger_host.hpp>
 
 #include <optional>

@@ -12,7 +12,7 @@
 #include <ledger/chain/chain_view.hpp>
 #include <ledger/txpool/pool_index.hpp>
 #include <ledger/types/recovered_transaction.hpp>
-#include <server/rpc/local_accounts.hpp>
+#include <server/rpc/submission/local_accounts.hpp>
 #include <server/rpc/time_unit.hpp>
 
 #include <functional>

@@ -1,7 +1,7 @@
 #include <server/rpc/cluster_pool.hpp>
 
+#include <server/rpc/dispatch/session_query.hpp>
 #include <server/rpc/errors.hpp>
-#include <server/rpc/session_query.hpp>
 
 #include <algorithm>
 #include <numeric>

@@ -1,6 +1,6 @@
 // Tests that Otento's own errors carry a stable code and that those of geth and GoQuorum do not.
+#include <server/rpc/dispatch/operator_guard.hpp>
 #include <server/rpc/errors.hpp>
-#include <server/rpc/operator_guard.hpp>
 #include <server/rpc/testing/fixture.hpp>
 
 #include <gtest/gtest.h>

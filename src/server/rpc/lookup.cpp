@@ -4,7 +4,7 @@
 #include <ledger/execution/fees.hpp>
 #include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
-#include <server/rpc/revert_reasons.hpp>
+#include <server/rpc/simulation/revert_reasons.hpp>
 
 #include <algorithm>
 

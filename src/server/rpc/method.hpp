@@ -6,12 +6,12 @@
 #include <common/jsonrpc/writer.hpp>
 #include <common/net/client.hpp>
 #include <server/rpc/backend.hpp>
-#include <server/rpc/block_waits.hpp>
-#include <server/rpc/confirmations.hpp>
-#include <server/rpc/filters.hpp>
-#include <server/rpc/member_waits.hpp>
+#include <server/rpc/events/block_waits.hpp>
+#include <server/rpc/events/confirmations.hpp>
+#include <server/rpc/events/filters.hpp>
+#include <server/rpc/events/member_waits.hpp>
+#include <server/rpc/events/subscriptions.hpp>
 #include <server/rpc/options.hpp>
-#include <server/rpc/subscriptions.hpp>
 
 #include <algorithm>
 #include <functional>

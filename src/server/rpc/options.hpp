@@ -4,7 +4,7 @@
 
 #include <common/base/bytes.hpp>
 #include <common/base/uint256.hpp>
-#include <server/rpc/operator_guard.hpp>
+#include <server/rpc/dispatch/operator_guard.hpp>
 
 #include <functional>
 #include <map>

@@ -1,7 +1,7 @@
 // A small chain and a dispatcher on it, for tests that read like requests and answers.
 #pragma once
 
-#include <server/rpc/dispatcher.hpp>
+#include <server/rpc/dispatch/dispatcher.hpp>
 #include <server/rpc/testing/fake_backend.hpp>
 
 #include <gtest/gtest.h>

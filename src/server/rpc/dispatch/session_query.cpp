@@ -1,0 +1,184 @@
+#include <server/rpc/dispatch/session_query.hpp>
+
+#include <common/jsonrpc/call.hpp>
+#include <server/rpc/errors.hpp>
+
+#include <fmt/core.h>
+
+#include <unordered_map>
+
+namespace otento::rpc {
+namespace {
+
+/// What a method reads. Every value except `nothing` includes the chain.
+enum class Reads : uint8_t {
+    nothing,
+    chain,
+    pending_nonce,    ///< Of the address in parameter 0, if parameter 1 is "pending".
+    sender_nonce,     ///< Of the sender of the transaction object in parameter 0.
+    transaction,      ///< With the hash in parameter 0.
+    pool_of_address,  ///< The pending transactions of the address in parameter 0.
+    pool_of_sender,   ///< Those of the sender of the transaction object in parameter 0.
+    pool_if_pending,  ///< The whole pool, if parameter 0 is "pending".
+    pool,
+    filter,  ///< With the ID in parameter 0.
+};
+
+/// Returns what a method reads. A method of a namespace that serves the chain reads the chain
+/// unless it is listed, so that a new method is safe by default.
+Reads reads_of(std::string_view method) {
+    static const std::unordered_map<std::string_view, Reads> LISTED = {
+        {"eth_accounts", Reads::nothing},
+        {"eth_chainId", Reads::nothing},
+        {"eth_coinbase", Reads::nothing},
+        {"eth_hashrate", Reads::nothing},
+        {"eth_mining", Reads::nothing},
+        {"eth_protocolVersion", Reads::nothing},
+        {"eth_sendRawTransaction", Reads::nothing},
+        {"eth_sendRawTransactionSync", Reads::nothing},
+        {"eth_sign", Reads::nothing},
+        {"eth_syncing", Reads::nothing},
+        {"eth_unsubscribe", Reads::nothing},
+        {"otento_permissions", Reads::chain},
+        {"otento_proof", Reads::chain},
+        {"personal_sendTransaction", Reads::chain},
+        {"personal_signAndSendTransaction", Reads::chain},
+        {"eth_getTransactionCount", Reads::pending_nonce},
+        {"eth_fillTransaction", Reads::sender_nonce},
+        {"debug_getRawTransaction", Reads::transaction},
+        {"eth_getRawTransactionByHash", Reads::transaction},
+        {"eth_getTransactionByHash", Reads::transaction},
+        {"txpool_contentFrom", Reads::pool_of_address},
+        {"eth_resend", Reads::pool_of_sender},
+        {"eth_getBlockByNumber", Reads::pool_if_pending},
+        {"eth_getBlockTransactionCountByNumber", Reads::pool_if_pending},
+        {"eth_getRawTransactionByBlockNumberAndIndex", Reads::pool_if_pending},
+        {"eth_getTransactionByBlockNumberAndIndex", Reads::pool_if_pending},
+        {"eth_pendingTransactions", Reads::pool},
+        {"otento_whyPending", Reads::pool},
+        {"txpool_content", Reads::pool},
+        {"txpool_inspect", Reads::pool},
+        {"txpool_status", Reads::pool},
+        {"eth_getFilterChanges", Reads::filter},
+        {"eth_getFilterLogs", Reads::filter},
+        {"eth_uninstallFilter", Reads::filter},
+    };
+    if (const auto found = LISTED.find(method); found != LISTED.end()) {
+        return found->second;
+    }
+    return method.starts_with("eth_") || method.starts_with("debug_") ||
+                   method.starts_with("quorumPermission_")
+               ? Reads::chain
+               : Reads::nothing;
+}
+
+bool names_pending_block(const Params& params, size_t index) {
+    const auto block = params.optional(index, jsonrpc::decode_block);
+    return block && *block && (*block)->tag == jsonrpc::BlockParam::Tag::pending;
+}
+
+/// Appends a decoded parameter unless it is listed already. An invalid parameter is skipped,
+/// because the method reports it.
+template <typename T>
+void add_parameter(std::vector<T>& out, const Result<T, Error>& parameter) {
+    if (parameter && std::ranges::find(out, *parameter) == out.end()) {
+        out.push_back(*parameter);
+    }
+}
+
+Result<Address, Error> sender_parameter(const Params& params) {
+    TRY(const auto call, params.required(0, jsonrpc::decode_call));
+    return call.from.value_or(Address{});
+}
+
+void add_lookup(consistency::Query& query, const Params& params, const Backend& backend) {
+    const auto hash = params.required(0, jsonrpc::decode_hash);
+    // A transaction that is in this node's chain stays there, so no other member is asked.
+    if (hash && !backend.view()->find_transaction(*hash).value_or(std::nullopt)) {
+        add_parameter(query.hashes, hash);
+    }
+}
+
+void add_filter_id(consistency::Query& query, const Params& params) {
+    const auto id = params.required(0, jsonrpc::decode_text);
+    if (id && id->size() <= Filters::ID_LENGTH) {
+        add_parameter(query.filters, id);
+    }
+}
+
+}  // namespace
+
+void extend_session_query(std::optional<consistency::Query>& query, const jsonrpc::Request& request,
+                          const Backend& backend) {
+    // A node without its history returns a null receipt only for a transaction that is pending.
+    const bool needs_pools =
+        request.method == "eth_getTransactionReceipt" && backend.view()->missing_history() != 0;
+    const Reads reads = needs_pools ? Reads::transaction : reads_of(request.method);
+    if (reads != Reads::nothing && !query) {
+        query.emplace();
+    }
+    if (reads == Reads::nothing || reads == Reads::chain) {
+        return;
+    }
+    const Params params(request.params);
+    switch (reads) {
+        case Reads::pending_nonce:
+            if (names_pending_block(params, 1)) {
+                add_parameter(query->nonces_of, params.required(0, jsonrpc::decode_address));
+            }
+            break;
+        case Reads::sender_nonce:
+            add_parameter(query->nonces_of, sender_parameter(params));
+            break;
+        case Reads::transaction:
+            add_lookup(*query, params, backend);
+            break;
+        case Reads::pool_of_address:
+            add_parameter(query->transactions_of, params.required(0, jsonrpc::decode_address));
+            break;
+        case Reads::pool_of_sender:
+            add_parameter(query->transactions_of, sender_parameter(params));
+            break;
+        case Reads::pool_if_pending:
+            query->whole_pool = query->whole_pool || names_pending_block(params, 0);
+            break;
+        case Reads::pool:
+            query->whole_pool = true;
+            break;
+        case Reads::filter:
+            add_filter_id(*query, params);
+            break;
+        case Reads::nothing:
+        case Reads::chain:
+            break;
+    }
+}
+
+bool shows_newest_block(std::string_view method) {
+    return method == "eth_sendRawTransactionSync" || method == "otento_awaitBlock" ||
+           method == "otento_whyPending";
+}
+
+Reply after_announcement(const Backend& backend, Reply reply) {
+    return [&backend, reply = std::move(reply)](Outcome outcome) {
+        if (!outcome) {
+            reply(std::move(outcome));
+            return;
+        }
+        backend.sessions()->announce(backend.view()->head_number(),
+                                     [reply, outcome = std::move(outcome)] { reply(outcome); });
+    };
+}
+
+Error session_unavailable(const Backend& backend) {
+    const Readiness readiness = backend.readiness();
+    return coded_error(
+        error_codes::FRESHNESS_NOT_REACHED,
+        fmt::format("this node could not confirm that its chain is up to date ({}): send the "
+                    "request to another node, or add ?fresh=false to this node's URL to read its "
+                    "own state",
+                    readiness.ready ? "the cluster did not respond in time" : readiness.reason),
+        jsonrpc::TIMED_OUT);
+}
+
+}  // namespace otento::rpc
