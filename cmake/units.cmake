@@ -7,7 +7,7 @@
 # programs need. Its modules are listed from low to high, and agree on EXCEPTIONS.
 set(units_release formats chain cluster server fleet wallet_core wallet_api tools measurements)
 set(unit_formats text sources cli tlog types jsonrpc jwt client config)
-set(unit_chain database trie state execution permission permission_genesis storage chain txpool tracing attestor keystore)
+set(unit_chain database trie state execution permission permission_genesis disk storage chain txpool tracing attestor keystore)
 # sync is last in its units, because <resolv.h> defines macros that clash with opcode names.
 set(unit_cluster raft ordering autopilot consensus p2p consistency etcd sync)
 set(unit_server datadir health runtime etcd_orderer backend lifecycle node commands)
@@ -19,7 +19,7 @@ set(unit_measurements benchmarks conformance)
 
 # The draft has two units of about equal size for the node and the fleet, and two for the wallet: one for each core of a small machine.
 set(units_draft surroundings ledger wallet_core wallet_api)
-set(unit_surroundings base crypto net evm aws ${unit_formats} database trie storage autopilot p2p keystore ${unit_fleet})
+set(unit_surroundings base crypto net evm aws ${unit_formats} database trie disk storage autopilot p2p keystore ${unit_fleet})
 set(unit_ledger state execution permission permission_genesis chain txpool tracing attestor raft ordering consensus consistency etcd
   rpc ${unit_server} sync)
 

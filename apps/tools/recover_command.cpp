@@ -85,7 +85,7 @@ bool is_confirmed(const std::string& given, uint64_t chain_id) {
 }
 
 ToolResult<void> check_and_recover(const config::CommandLine& line) {
-    const auto disk = storage::make_posix_disk();
+    const auto disk = disk::make_posix_disk();
     TRY(const auto survivor, recover::open_survivor(line.options, *disk));
     const auto members = recover::query_members(survivor);
     TRY(const auto own, recover::find_own_log(members, survivor.log.identity.raft_id));

@@ -2,8 +2,8 @@
 // or answer an error, and it takes new ones.
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/storage/segment_log.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
 #include <common/base/logger.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <map>
 
@@ -26,7 +26,7 @@ using Files = std::map<std::string, Bytes>;
 /// A log as the program writes it, for the input to damage.
 Files write_log() {
     logger::set_level(logger::Level::off);
-    testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     ASSERT(disk.create_directories("log"));
     auto log = SegmentLog::open(disk, options(), {});
     ASSERT(log);
@@ -47,7 +47,7 @@ Files write_log() {
 }
 
 /// Edits of the input: file, offset, length, bytes.
-void damage(testing::SimDisk& disk, BytesView in) {
+void damage(disk::testing::SimDisk& disk, BytesView in) {
     auto names = disk.list("log");
     ASSERT(names);
     for (const char* file : FILES) {
@@ -69,7 +69,7 @@ void damage(testing::SimDisk& disk, BytesView in) {
     }
 }
 
-void use(testing::SimDisk& disk) {
+void use(disk::testing::SimDisk& disk) {
     auto log = SegmentLog::open(disk, options(), {});
     if (!log) {
         ASSERT(!log.error().text.empty());
@@ -91,7 +91,7 @@ void use(testing::SimDisk& disk) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
-    testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     ASSERT(disk.create_directories("log"));
     static const Files LOG = write_log();
     for (const auto& [path, content] : LOG) {

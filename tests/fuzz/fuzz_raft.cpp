@@ -3,8 +3,8 @@
 // them, whoever lies.
 #include <cluster/ordering/replica.hpp>
 #include <cluster/raft/codec.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
 #include <common/base/logger.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 namespace {
 
@@ -70,7 +70,7 @@ void drive(ordering::Replica& replica, BytesView in) {
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     logger::set_level(logger::Level::off);
-    storage::testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     ASSERT(disk.create_directories("log"));
     ordering::ReplicaOptions options;
     options.raft.id = 1;

@@ -1,7 +1,7 @@
 // Fuzzes the frames that relay accepted transactions between members, and the transaction journal.
 // Nothing may abort, and decoded data must survive a round trip.
 #include <cluster/consensus/relay_frames.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 #include <ledger/txpool/journal.hpp>
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -20,7 +20,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     ASSERT(consensus::decode_transactions(consensus::encode_transactions(transactions), 1).size() ==
            transactions.size());
 
-    storage::testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     disk.set_content("journal", to_bytes(in));
     auto journal = txpool::Journal::open(disk, "journal");
     ASSERT(journal);

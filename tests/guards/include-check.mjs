@@ -28,6 +28,6 @@ it('rejects another module of the same unit, and names the place', () => {
 });
 
 it('allows a test dependency in tests only', () => {
-    assert.equal(check('ledger/state/a_test.cpp', 'cluster/storage/disk.hpp').status, 0);
-    assert.equal(check('ledger/state/a.cpp', 'cluster/storage/disk.hpp').status, 1);
+    assert.equal(check('ledger/state/a_test.cpp', 'common/disk/disk.hpp').status, 0);
+    assert.equal(check('ledger/state/a.cpp', 'common/disk/disk.hpp').status, 1);
 });

@@ -6,7 +6,7 @@ list(TRANSFORM RAFT_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/src/cluster/raft/)
 set(ORDERING_SOURCES orderer.cpp replica.cpp replica_start.cpp)
 list(TRANSFORM ORDERING_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/src/cluster/ordering/)
 set(SIM_SOURCES main.cpp world.cpp network.cpp observe.cpp client.cpp faults.cpp judge.cpp machine.cpp profile.cpp
-  ${CMAKE_SOURCE_DIR}/src/cluster/storage/testing/sim_disk.cpp)
+  ${CMAKE_SOURCE_DIR}/src/common/disk/testing/sim_disk.cpp)
 
 otento_program(otento-sim DEPS cli ordering SOURCES ${SIM_SOURCES})
 

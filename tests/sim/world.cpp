@@ -127,7 +127,7 @@ void World::handle(const Event& event) {
 World::Node& World::add_node(NodeId id, raft::Configuration bootstrap) {
     Node& node = nodes_[id];
     node.id = id;
-    node.disk = std::make_unique<storage::testing::SimDisk>(random_.next());
+    node.disk = std::make_unique<disk::testing::SimDisk>(random_.next());
     node.disk->set_survival(static_cast<uint32_t>(random_.below(1001)));
     node.machine = std::make_unique<Machine>();
     node.bootstrap = std::move(bootstrap);

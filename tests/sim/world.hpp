@@ -6,7 +6,7 @@
 #include "machine.hpp"
 #include "profile.hpp"
 
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <fmt/core.h>
 
@@ -86,7 +86,7 @@ class World {
     struct Node {
         NodeId id = 0;
         uint64_t life = 0;
-        std::unique_ptr<storage::testing::SimDisk> disk;
+        std::unique_ptr<disk::testing::SimDisk> disk;
         std::unique_ptr<Machine> machine;
         std::unique_ptr<ordering::Replica> replica;  // Null while down.
         raft::Configuration bootstrap;
@@ -94,7 +94,7 @@ class World {
         uint64_t wake_at_us = UINT64_MAX;
         bool damaged = false;      // Its log was, and is not yet known to be repaired.
         std::string damaged_path;  // Where.
-        std::unique_ptr<storage::testing::SimDisk> backup_disk;
+        std::unique_ptr<disk::testing::SimDisk> backup_disk;
         std::unique_ptr<Machine> backup_machine;
         bool needs_state = false;  // Its host has noted so, and starts it with another's.
         bool crash_soon = false;   // It has just promised something; see crash_after_promise.

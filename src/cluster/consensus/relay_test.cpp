@@ -3,9 +3,9 @@
 // step and deliver or drop their frames.
 #include <cluster/consensus/relay.hpp>
 
-#include <cluster/storage/testing/sim_disk.hpp>
 #include <common/base/clock.hpp>
 #include <common/crypto/keccak.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <gtest/gtest.h>
 
@@ -14,8 +14,8 @@
 namespace otento::consensus {
 namespace {
 
+using disk::testing::SimDisk;
 using ordering::NodeId;
-using storage::testing::SimDisk;
 
 class CompanyClock final : public Clock {
   public:

@@ -5,10 +5,10 @@
 namespace otento::health {
 namespace {
 
-storage::DiskResult<void> probe_folder(storage::Disk& disk, const std::string& folder) {
+disk::DiskResult<void> probe_folder(disk::Disk& disk, const std::string& folder) {
     const std::string path = folder + "/trial.tmp";
-    const auto write = [&]() -> storage::DiskResult<void> {
-        TRY(const auto file, disk.open(path, storage::OpenMode::open_or_create));
+    const auto write = [&]() -> disk::DiskResult<void> {
+        TRY(const auto file, disk.open(path, disk::OpenMode::open_or_create));
         TRY_VOID(file->preallocate(PROBE_BYTES));
         return file->sync();
     };
@@ -19,8 +19,8 @@ storage::DiskResult<void> probe_folder(storage::Disk& disk, const std::string& f
 
 }  // namespace
 
-std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
-                                             const std::vector<std::string>& folders) {
+std::optional<disk::DiskError> probe_disk(disk::Disk& disk,
+                                          const std::vector<std::string>& folders) {
     for (const std::string& folder : folders) {
         if (auto probed = probe_folder(disk, folder); !probed) {
             return std::move(probed).error();
@@ -29,9 +29,9 @@ std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
     return std::nullopt;
 }
 
-bool is_transient(const std::optional<storage::DiskError>& error) noexcept {
+bool is_transient(const std::optional<disk::DiskError>& error) noexcept {
     return error &&
-           (error->code == storage::DiskError::no_space || error->code == storage::DiskError::io);
+           (error->code == disk::DiskError::no_space || error->code == disk::DiskError::io);
 }
 
 uint64_t RestartBackoff::next_ms(uint64_t now_ms) {

@@ -2,7 +2,7 @@
 // restarts.
 #pragma once
 
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 
 #include <optional>
 #include <string>
@@ -15,11 +15,11 @@ constexpr uint64_t PROBE_BYTES = 8 << 20;
 
 /// Writes and removes a file of PROBE_BYTES in each folder. Returns the first error, or nothing if
 /// all writes succeed.
-[[nodiscard]] std::optional<storage::DiskError> probe_disk(storage::Disk& disk,
-                                                           const std::vector<std::string>& folders);
+[[nodiscard]] std::optional<disk::DiskError> probe_disk(disk::Disk& disk,
+                                                        const std::vector<std::string>& folders);
 /// Returns true if a disk error at startup may clear by itself: the disk is full or has an I/O
 /// error. At startup, a missing folder or permission is a configuration mistake.
-[[nodiscard]] bool is_transient(const std::optional<storage::DiskError>& error) noexcept;
+[[nodiscard]] bool is_transient(const std::optional<disk::DiskError>& error) noexcept;
 
 /// Exponential backoff between restarts after disk failures. The first restart, and one after
 /// RESET_AFTER_MS without a failure, is immediate.

@@ -1,20 +1,20 @@
 #include <cluster/health/disk_failure.hpp>
 
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <gtest/gtest.h>
 
 namespace otento::health {
 namespace {
 
-using storage::testing::SimDisk;
+using disk::testing::SimDisk;
 
 TEST(DiskFailure, is_reported_while_it_lasts) {
     SimDisk disk(1);
     EXPECT_FALSE(probe_disk(disk, {"a", "b"}));
     disk.set_free_bytes(PROBE_BYTES - 1);
     ASSERT_TRUE(probe_disk(disk, {"a"}));
-    EXPECT_EQ(probe_disk(disk, {"a"})->code, storage::DiskError::no_space);
+    EXPECT_EQ(probe_disk(disk, {"a"})->code, disk::DiskError::no_space);
     EXPECT_TRUE(is_transient(probe_disk(disk, {"a"})));
     disk.set_free_bytes(PROBE_BYTES);
     EXPECT_FALSE(probe_disk(disk, {"a", "b"})) << "the probe file was removed";
@@ -26,7 +26,7 @@ TEST(DiskFailure, is_reported_while_it_lasts) {
 }
 
 TEST(DiskFailure, a_missing_folder_is_not_transient) {
-    const auto disk = storage::make_posix_disk();
+    const auto disk = disk::make_posix_disk();
     const auto error = probe_disk(*disk, {"/nowhere/at/all"});
     EXPECT_TRUE(error) << "under a node that runs the disk has gone";
     EXPECT_FALSE(is_transient(error));

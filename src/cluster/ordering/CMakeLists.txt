@@ -3,4 +3,4 @@ otento_module(ordering
   DEPS raft storage
   SOURCES new_epoch.cpp orderer.cpp replica.cpp replica_start.cpp
   TESTS replica_test.cpp
-  TEST_SOURCES ../storage/testing/sim_disk.cpp)
+  TEST_SOURCES ../../common/disk/testing/sim_disk.cpp)

@@ -17,10 +17,10 @@ struct Files {
 };
 
 StartError unreadable(std::string text) {
-    return {StartError::damaged, storage::DiskError::io, std::move(text)};
+    return {StartError::damaged, disk::DiskError::io, std::move(text)};
 }
 
-StartError to_start_error(const storage::DiskError& error) {
+StartError to_start_error(const disk::DiskError& error) {
     return {StartError::disk, error.code, error.text};
 }
 
@@ -47,7 +47,7 @@ Result<raft::Configuration, StartError> newest_members(storage::SegmentLog& log,
     return *std::move(configuration);
 }
 
-Result<std::optional<Files>, StartError> open_files(storage::Disk& disk,
+Result<std::optional<Files>, StartError> open_files(disk::Disk& disk,
                                                     const std::string& directory) {
     const auto identity = storage::HardStateStore::read_identity(disk, directory);
     if (!identity) {
@@ -93,14 +93,14 @@ raft::Configuration single_member_configuration(const raft::Configuration& befor
 
 }  // namespace
 
-Result<std::optional<LogFacts>, StartError> read_log_facts(storage::Disk& disk,
+Result<std::optional<LogFacts>, StartError> read_log_facts(disk::Disk& disk,
                                                            const std::string& directory) {
     TRY(const auto files, open_files(disk, directory));
     return files ? std::optional(files->facts) : std::nullopt;
 }
 
 Result<void, std::string> read_entries(
-    storage::Disk& disk, const std::string& directory, Index from, size_t batch_size,
+    disk::Disk& disk, const std::string& directory, Index from, size_t batch_size,
     const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& consume) {
     constexpr uint64_t BATCH_BYTES_MAX = 16 << 20;
     auto files = open_files(disk, directory);
@@ -128,7 +128,7 @@ Result<void, std::string> read_entries(
     return {};
 }
 
-Result<void, StartError> begin_epoch(storage::Disk& disk, const std::string& directory,
+Result<void, StartError> begin_epoch(disk::Disk& disk, const std::string& directory,
                                      uint64_t epoch) {
     TRY(auto files, open_files(disk, directory));
     const uint64_t self = files ? files->facts.identity.raft_id : 0;

@@ -22,18 +22,18 @@ struct LogFacts {
 
 /// Returns a summary of the Raft log in `directory`, or nothing if there is no log.
 [[nodiscard]] Result<std::optional<LogFacts>, StartError> read_log_facts(
-    storage::Disk& disk, const std::string& directory);
+    disk::Disk& disk, const std::string& directory);
 
 /// Passes the log's entries from index `from` on to `consume`, in batches of up to `batch_size`.
 /// Stops at the first error that `consume` returns.
 [[nodiscard]] Result<void, std::string> read_entries(
-    storage::Disk& disk, const std::string& directory, Index from, size_t batch_size,
+    disk::Disk& disk, const std::string& directory, Index from, size_t batch_size,
     const std::function<Result<void, std::string>(const std::vector<raft::Entry>&)>& consume);
 
 /// Appends a configuration entry that makes the log's owner the only member. The entry is durable
 /// when the function returns; until it is, the membership is unchanged.
 /// @param epoch  The new epoch, which must be greater than the log's.
-[[nodiscard]] Result<void, StartError> begin_epoch(storage::Disk& disk,
-                                                   const std::string& directory, uint64_t epoch);
+[[nodiscard]] Result<void, StartError> begin_epoch(disk::Disk& disk, const std::string& directory,
+                                                   uint64_t epoch);
 
 }  // namespace otento::ordering

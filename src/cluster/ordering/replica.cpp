@@ -186,7 +186,7 @@ Result<void, raft::StepError> Replica::read_index(uint64_t id) {
     return step(raft::ReadIndex{id});
 }
 
-void Replica::synced(uint64_t job_id, const storage::DiskResult<void>& result, double seconds) {
+void Replica::synced(uint64_t job_id, const disk::DiskResult<void>& result, double seconds) {
     sync_running_ = false;
     outpaced_since_ms_ = 0;
     sync_seconds_ += seconds;
@@ -232,7 +232,7 @@ void Replica::persist_hard_state() {
     auto written = hard_state_.write_hard_state(wanted_hard_state_);
     hard_state_dirty_ = !written;
     if (!written) {
-        if (written.error().code == storage::DiskError::no_space) {
+        if (written.error().code == disk::DiskError::no_space) {
             retry_at_ms_ = now_ms_ + options_.retry_ms;
         } else {
             fail(written.error().text);
@@ -284,7 +284,7 @@ void Replica::flush_backlog() {
         }
         return;
     }
-    if (appended.error().code != storage::DiskError::no_space) {
+    if (appended.error().code != disk::DiskError::no_space) {
         fail(appended.error().text);
         return;
     }
@@ -374,7 +374,7 @@ void Replica::check_trust() {
         return;
     }
     const bool copied = provenance_.copied();
-    auto settled = log_.loss() ? log_.clear_loss() : storage::DiskResult<void>();
+    auto settled = log_.loss() ? log_.clear_loss() : disk::DiskResult<void>();
     if (settled && copied) {
         settled = provenance_.settle();
     }
@@ -409,7 +409,7 @@ void Replica::snapshot_taken(const SnapshotMeta& meta, Index compact_to) {
                                 .term = meta.term,
                                 .configuration = raft::encode_configuration(meta.configuration)});
     if (!written) {
-        if (written.error().code != storage::DiskError::no_space) {
+        if (written.error().code != disk::DiskError::no_space) {
             fail(written.error().text);
         }
         return;  // The next snapshot may do it.

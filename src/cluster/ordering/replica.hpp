@@ -48,7 +48,7 @@ struct StartError {
         bad_configuration,  ///< The bootstrap configuration makes no sense.
     };
     Code code = disk;
-    storage::DiskError::Code disk_code = storage::DiskError::io;
+    disk::DiskError::Code disk_code = disk::DiskError::io;
     std::string text;  ///< For people.
 };
 [[nodiscard]] std::string_view to_string(StartError::Code code) noexcept;
@@ -79,7 +79,7 @@ class Replica {
     /// Opens or creates the log in options.log.directory, which must exist, and joins nothing by
     /// itself.
     /// @param disk  Must outlive the replica.
-    [[nodiscard]] static Result<std::unique_ptr<Replica>, StartError> open(storage::Disk& disk,
+    [[nodiscard]] static Result<std::unique_ptr<Replica>, StartError> open(disk::Disk& disk,
                                                                            ReplicaOptions options,
                                                                            uint64_t now_ms);
     Replica(const Replica&) = delete;
@@ -107,7 +107,7 @@ class Replica {
     /// Answered by Outputs::reads with the same id.
     [[nodiscard]] Result<void, raft::StepError> read_index(uint64_t id);
     /// A sync job has run. `seconds`: how long, for the metrics.
-    void synced(uint64_t job_id, const storage::DiskResult<void>& result, double seconds = 0);
+    void synced(uint64_t job_id, const disk::DiskResult<void>& result, double seconds = 0);
     /// The state machine has applied everything up to `index`.
     void applied(Index index);
 
@@ -136,7 +136,7 @@ class Replica {
 
     [[nodiscard]] const raft::Raft& raft() const noexcept { return raft_; }
     [[nodiscard]] const storage::SegmentLog& log() const noexcept { return log_; }
-    [[nodiscard]] storage::DiskResult<storage::LogRecord> read_log(Index index) {
+    [[nodiscard]] disk::DiskResult<storage::LogRecord> read_log(Index index) {
         return log_.read(index);
     }
     [[nodiscard]] bool failed() const noexcept { return failed_.has_value(); }
@@ -155,7 +155,7 @@ class Replica {
     struct Parts;
     explicit Replica(Parts parts);
 
-    [[nodiscard]] static Result<Parts, StartError> load(storage::Disk& disk, ReplicaOptions options,
+    [[nodiscard]] static Result<Parts, StartError> load(disk::Disk& disk, ReplicaOptions options,
                                                         uint64_t now_ms);
 
     template <typename Body>

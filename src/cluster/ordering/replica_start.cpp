@@ -8,7 +8,7 @@
 namespace otento::ordering {
 namespace {
 
-StartError disk_error(storage::DiskError error) {
+StartError disk_error(disk::DiskError error) {
     return {StartError::disk, error.code, std::move(error.text)};
 }
 
@@ -17,15 +17,15 @@ StartError start_error(storage::HardStateError error) {
         case storage::HardStateError::disk:
             return {StartError::disk, error.disk_code, error.text};
         case storage::HardStateError::other_identity:
-            return {StartError::other_identity, storage::DiskError::io, error.text};
+            return {StartError::other_identity, disk::DiskError::io, error.text};
         case storage::HardStateError::damaged:
             break;
     }
-    return {StartError::damaged, storage::DiskError::io, error.text};
+    return {StartError::damaged, disk::DiskError::io, error.text};
 }
 
 StartError damaged(std::string text) {
-    return {StartError::damaged, storage::DiskError::io, std::move(text)};
+    return {StartError::damaged, disk::DiskError::io, std::move(text)};
 }
 
 /// Where the log begins: what is recorded, or behind the state that was fetched since.
@@ -37,7 +37,7 @@ Result<storage::LogBase, StartError> find_base(storage::HardStateStore& hard_sta
     } else {
         base.configuration = raft::encode_configuration(options.bootstrap);
         if (base.configuration.size() > storage::HardStateStore::CONFIGURATION_BYTES_MAX) {
-            return Err(StartError{StartError::bad_configuration, storage::DiskError::io,
+            return Err(StartError{StartError::bad_configuration, disk::DiskError::io,
                                   "the initial member list is too large to store; bootstrap with "
                                   "fewer members and add the others later"});
         }
@@ -128,15 +128,14 @@ std::string_view to_string(StartError::Code code) noexcept {
     return "unknown";
 }
 
-Result<std::unique_ptr<Replica>, StartError> Replica::open(storage::Disk& disk,
-                                                           ReplicaOptions options,
+Result<std::unique_ptr<Replica>, StartError> Replica::open(disk::Disk& disk, ReplicaOptions options,
                                                            uint64_t now_ms) {
     ASSERT(options.identity.raft_id == options.raft.id);
     TRY(Parts parts, load(disk, std::move(options), now_ms));
     return std::unique_ptr<Replica>(new Replica(std::move(parts)));
 }
 
-Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOptions options,
+Result<Replica::Parts, StartError> Replica::load(disk::Disk& disk, ReplicaOptions options,
                                                  uint64_t now_ms) {
     auto provenance = storage::Provenance::open(disk, options.log.directory);
     if (!provenance) {
@@ -175,14 +174,14 @@ Result<Replica::Parts, StartError> Replica::load(storage::Disk& disk, ReplicaOpt
     const std::optional<storage::LogLoss> loss = find_loss(*log, options);
     if (loss && only_voter(newest_configuration(durable), options.raft.id)) {
         return Err(StartError{
-            StartError::log_lost, storage::DiskError::io,
+            StartError::log_lost, disk::DiskError::io,
             fmt::format("log records {} to {} are damaged and this node is the only voter; restore "
                         "a backup of {}",
                         loss->from, loss->until, options.log.directory)});
     }
     if (options.applied_index + 1 < log->first_index()) {
         return Err(StartError{
-            StartError::state_behind_log, storage::DiskError::io,
+            StartError::state_behind_log, disk::DiskError::io,
             fmt::format("the state is too old for the raft log: the chain database includes "
                         "entries up to {}, but the log begins at {}",
                         options.applied_index, log->first_index())});

@@ -3,8 +3,8 @@
 #include <cluster/ordering/replica.hpp>
 
 #include <cluster/raft/codec.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
 #include <common/base/logger.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <gtest/gtest.h>
 
@@ -14,8 +14,8 @@
 namespace otento::ordering {
 namespace {
 
-using storage::DiskError;
-using storage::testing::SimDisk;
+using disk::DiskError;
+using disk::testing::SimDisk;
 
 Payload payload(std::string_view text) {
     return std::make_shared<const Bytes>(to_bytes(bytes_of(text)));
@@ -421,7 +421,7 @@ TEST_F(ReplicaTest, a_state_ahead_of_its_log_betrays_a_lost_tail) {
     const std::vector<std::string> names = victim.disk.list("log").value();
     for (const std::string& name : names) {
         if (name.ends_with(".log")) {
-            auto file = victim.disk.open("log/" + name, storage::OpenMode::existing);
+            auto file = victim.disk.open("log/" + name, disk::OpenMode::existing);
             ASSERT_TRUE(file);
             ASSERT_TRUE((*file)->truncate(512 + 300));  // Looks like a torn tail.
             ASSERT_TRUE((*file)->sync());

@@ -1,12 +1,12 @@
 #include <cluster/storage/hard_state.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <gtest/gtest.h>
 
 namespace otento::storage {
 namespace {
 
-using testing::SimDisk;
+using disk::testing::SimDisk;
 
 const Identity SELF{.raft_id = 3, .node_key = {}, .cluster = {}};
 

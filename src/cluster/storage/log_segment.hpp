@@ -1,7 +1,7 @@
 // One file of the segment log as it is known in memory, and the terms of all records.
 #pragma once
 
-#include <cluster/storage/disk.hpp>
+#include <cluster/storage/disk_types.hpp>
 #include <cluster/storage/log_record.hpp>
 
 namespace otento::storage {

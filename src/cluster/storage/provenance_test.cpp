@@ -2,8 +2,8 @@
 
 #include <cluster/storage/hard_state.hpp>
 #include <cluster/storage/segment_log.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
-#include <cluster/storage/testing/temporary_directory.hpp>
+#include <common/disk/testing/sim_disk.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@
 namespace otento::storage {
 namespace {
 
-using testing::SimDisk;
+using disk::testing::SimDisk;
 
 /// Opens the log as a replica does at each start. Returns true if the directory is detected as a
 /// copy.
@@ -57,8 +57,8 @@ TEST(Provenance, a_copy_is_reported_at_every_start_until_it_has_caught_up) {
 
 /// rsync restores single files, because it skips those that seem unchanged.
 TEST(Provenance, detects_a_single_restored_file) {
-    const testing::TemporaryDirectory folder;
-    const auto disk = make_posix_disk();
+    const disk::testing::TemporaryDirectory folder;
+    const auto disk = disk::make_posix_disk();
     const std::string log = folder.path() + "/log";
     ASSERT_TRUE(disk->create_directories(log));
     EXPECT_FALSE(start(*disk, log, 3));
@@ -69,8 +69,8 @@ TEST(Provenance, detects_a_single_restored_file) {
 }
 
 TEST(Provenance, a_directory_that_moves_within_its_disk_is_no_copy) {
-    const testing::TemporaryDirectory folder;
-    const auto disk = make_posix_disk();
+    const disk::testing::TemporaryDirectory folder;
+    const auto disk = disk::make_posix_disk();
     ASSERT_TRUE(disk->create_directories(folder.path() + "/a"));
     EXPECT_FALSE(start(*disk, folder.path() + "/a", 3));
     std::filesystem::rename(folder.path() + "/a", folder.path() + "/b");

@@ -13,10 +13,10 @@
 namespace otento::storage {
 namespace {
 
+using disk::testing::SimDisk;
 using testing::LogFixture;
 using testing::make_record;
 using testing::random_bytes;
-using testing::SimDisk;
 
 class SegmentLogCrashTest : public LogFixture {
   protected:

@@ -2,17 +2,17 @@
 // threads.
 #include <cluster/storage/segment_index.hpp>
 #include <cluster/storage/testing/log_fixture.hpp>
-#include <cluster/storage/testing/temporary_directory.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <thread>
 
 namespace otento::storage {
 namespace {
 
+using disk::testing::SimDisk;
 using testing::LogFixture;
 using testing::make_record;
 using testing::random_bytes;
-using testing::SimDisk;
 
 class SegmentLogTest : public LogFixture {};
 
@@ -354,8 +354,8 @@ TEST_F(SegmentLogTest, refuses_a_log_of_a_newer_version) {
 }
 
 TEST(SegmentLogOnDisk, works_with_a_sync_thread) {
-    const testing::TemporaryDirectory directory;
-    const auto disk = make_posix_disk();
+    const disk::testing::TemporaryDirectory directory;
+    const auto disk = disk::make_posix_disk();
     const LogOptions options{
         .directory = directory.path(), .segment_bytes = 64 << 10, .salt_seed = 1};
     Random random(3);

@@ -7,7 +7,7 @@
 // Copy: magic "OSLT" (4), CRC-32C of all that follows (4), sequence (8), length (4), value.
 #pragma once
 
-#include <cluster/storage/disk.hpp>
+#include <cluster/storage/disk_types.hpp>
 
 #include <optional>
 

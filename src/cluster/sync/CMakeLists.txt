@@ -7,7 +7,7 @@ otento_module(sync
   TESTS known_logs_test.cpp block_fetch_test.cpp cosignature_tally_test.cpp damaged_chain_test.cpp bootstrap_protocol_test.cpp handoff_test.cpp join_names_test.cpp join_test.cpp
     log_coverage_test.cpp member_directory_test.cpp member_discovery_test.cpp member_identity_test.cpp service_records_test.cpp state_fetch_test.cpp state_transfer_test.cpp
     archive_start_test.cpp
-  TEST_SOURCES ../../ledger/chain/testing/fixture.cpp ../storage/testing/sim_disk.cpp)
+  TEST_SOURCES ../../ledger/chain/testing/fixture.cpp ../../common/disk/testing/sim_disk.cpp)
 
 # Builds the bootstrap protocol again with deliberate faults, which its simulation must detect.
 if(OTENTO_TESTS)

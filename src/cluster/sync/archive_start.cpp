@@ -1,6 +1,6 @@
 #include <cluster/sync/archive_start.hpp>
 
-#include <cluster/storage/durable_file.hpp>
+#include <common/disk/durable_file.hpp>
 #include <ledger/chain/block_store.hpp>
 #include <ledger/config/datadir.hpp>
 
@@ -39,7 +39,7 @@ Result<void, std::string> move_files(const std::string& from, const std::string&
     if (error) {
         return Err(fmt::format("cannot move {} to {}: {}", from, to, error.message()));
     }
-    return storage::sync_folder(to);
+    return disk::sync_folder(to);
 }
 
 /// Downloads the blocks between the head of `chain` and the target, newest first, and checks that

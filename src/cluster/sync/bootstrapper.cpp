@@ -1,10 +1,10 @@
 #include <cluster/sync/bootstrapper.hpp>
 
-#include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/join_response.hpp>
 #include <cluster/sync/requests.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/random.hpp>
+#include <common/disk/durable_file.hpp>
 #include <ledger/config/static_nodes.hpp>
 
 #include <fmt/format.h>
@@ -219,7 +219,7 @@ bool Bootstrapper::try_once() {
 bool Bootstrapper::store_and_announce(const InitialMembers& initial_members,
                                       const std::vector<JoinTarget>& others) {
     const std::string text = config::print_static_nodes(initial_members);
-    if (const auto done = storage::write_durably(options_.list_file, bytes_of(text)); !done) {
+    if (const auto done = disk::write_durably(options_.list_file, bytes_of(text)); !done) {
         report("cannot write the initial members to static-nodes.json: " + done.error());
         return false;
     }

@@ -1,6 +1,6 @@
 #include <cluster/sync/damaged_chain.hpp>
 
-#include <cluster/storage/durable_file.hpp>
+#include <common/disk/durable_file.hpp>
 
 #include <fmt/core.h>
 
@@ -39,11 +39,11 @@ std::map<uint64_t, std::string> quarantine_directories(const std::string& chain)
 }  // namespace
 
 Result<void, std::string> mark_damaged(const std::string& chain, const std::string& reason) {
-    return storage::write_durably(chain + DAMAGE_FILE, bytes_of(reason));
+    return disk::write_durably(chain + DAMAGE_FILE, bytes_of(reason));
 }
 
 std::optional<std::string> read_damage_reason(const std::string& chain) {
-    const auto text = storage::read_file_if_present(chain + DAMAGE_FILE);
+    const auto text = disk::read_file_if_present(chain + DAMAGE_FILE);
     return text && *text ? std::optional(std::string(as_text(**text))) : std::nullopt;
 }
 
@@ -61,7 +61,7 @@ Result<std::string, std::string> quarantine_chain(const std::string& chain) {
     if (error) {
         return Err(fmt::format("cannot move {} to {}: {}", chain, out, error.message()));
     }
-    TRY_VOID(storage::sync_folder(fs::path(chain).parent_path().string()));
+    TRY_VOID(disk::sync_folder(fs::path(chain).parent_path().string()));
     return out;
 }
 
@@ -76,7 +76,7 @@ std::vector<std::string> quarantined_chains(const std::string& chain) {
 
 void mark_superseded(const std::string& folder) {
     // If this fails, the directory is only kept longer.
-    static_cast<void>(storage::write_durably(folder + SUPERSEDED_FILE, {}));
+    static_cast<void>(disk::write_durably(folder + SUPERSEDED_FILE, {}));
 }
 
 }  // namespace otento::sync

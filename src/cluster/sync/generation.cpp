@@ -1,6 +1,6 @@
 #include <cluster/sync/generation.hpp>
 
-#include <cluster/storage/durable_file.hpp>
+#include <common/disk/durable_file.hpp>
 
 #include <charconv>
 
@@ -11,7 +11,7 @@ constexpr const char* SUPERSEDED_LOG_FILE = "/superseded";
 
 /// Reads a file with one decimal number and an optional newline. An empty file gives 0.
 Result<std::optional<uint64_t>, std::string> read_number_file(const std::string& path) {
-    TRY(const std::optional<Bytes> content, storage::read_file_if_present(path));
+    TRY(const std::optional<Bytes> content, disk::read_file_if_present(path));
     if (!content) {
         return std::optional<uint64_t>();
     }
@@ -35,8 +35,8 @@ Result<uint64_t, std::string> read_restored_generation(const config::Datadir& da
 }
 
 Result<void, std::string> mark_superseded(const std::string& log_directory, uint64_t generation) {
-    return storage::write_durably(log_directory + SUPERSEDED_LOG_FILE,
-                                  bytes_of(std::to_string(generation) + "\n"));
+    return disk::write_durably(log_directory + SUPERSEDED_LOG_FILE,
+                               bytes_of(std::to_string(generation) + "\n"));
 }
 
 Result<std::optional<uint64_t>, std::string> read_superseded(const std::string& log_directory) {

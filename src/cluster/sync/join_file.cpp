@@ -1,8 +1,8 @@
 #include <cluster/sync/join_file.hpp>
 
-#include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/member_directory.hpp>
 #include <common/base/rlp.hpp>
+#include <common/disk/durable_file.hpp>
 
 #include <fmt/core.h>
 
@@ -46,11 +46,11 @@ Result<void, std::string> write_joined(const std::string& path, const Joined& jo
         .uint(joined.base.term)
         .string(raft::encode_configuration(joined.base.configuration))
         .end_list();
-    return storage::write_durably(path, out.take());
+    return disk::write_durably(path, out.take());
 }
 
 Result<std::optional<Joined>, std::string> read_joined(const std::string& path) {
-    TRY(const std::optional<Bytes> bytes, storage::read_file_if_present(path));
+    TRY(const std::optional<Bytes> bytes, disk::read_file_if_present(path));
     if (!bytes) {
         return std::optional<Joined>{};
     }

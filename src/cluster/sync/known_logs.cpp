@@ -1,9 +1,9 @@
 #include <cluster/sync/known_logs.hpp>
 
-#include <cluster/storage/durable_file.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/random.hpp>
 #include <common/base/rlp.hpp>
+#include <common/disk/durable_file.hpp>
 
 #include <fmt/core.h>
 
@@ -36,19 +36,19 @@ Bytes encode(const std::map<uint64_t, uint64_t>& instance_ids) {
 
 Result<uint64_t, std::string> load_or_create_log_instance_id(const std::string& directory) {
     const std::string path = directory + LOG_INSTANCE_ID_FILE;
-    TRY(const std::optional<Bytes> found, storage::read_file_if_present(path));
+    TRY(const std::optional<Bytes> found, disk::read_file_if_present(path));
     if (found && found->size() == sizeof(uint64_t)) {
         return load_be<uint64_t>(found->data());
     }
     uint8_t instance_id[sizeof(uint64_t)];
     secure_random(instance_id);
-    TRY_VOID(storage::write_durably(path, instance_id));
+    TRY_VOID(disk::write_durably(path, instance_id));
     return load_be<uint64_t>(instance_id);
 }
 
 Result<KnownLogs, std::string> KnownLogs::open(std::string path) {
     KnownLogs out(std::move(path));
-    TRY(const std::optional<Bytes> found, storage::read_file_if_present(out.path_));
+    TRY(const std::optional<Bytes> found, disk::read_file_if_present(out.path_));
     if (found) {
         auto instance_ids = decode_instance_ids(*found);
         if (!instance_ids) {
@@ -65,7 +65,7 @@ bool KnownLogs::admit(uint64_t raft_id, uint64_t instance_id) {
     if (!added) {
         return known->second == instance_id;
     }
-    if (const auto written = storage::write_durably(path_, encode(instance_ids_)); !written) {
+    if (const auto written = disk::write_durably(path_, encode(instance_ids_)); !written) {
         logger::warn("p2p", "cannot store the log instance ID of member {}: {}", raft_id,
                      written.error());
     }

@@ -1,5 +1,5 @@
-#include <cluster/storage/testing/temporary_directory.hpp>
 #include <cluster/sync/known_logs.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@ namespace otento::sync {
 namespace {
 
 TEST(KnownLogs, a_member_with_another_log_is_not_admitted) {
-    const storage::testing::TemporaryDirectory directory;
+    const disk::testing::TemporaryDirectory directory;
     const std::string path = directory.path() + "/known_logs";
     {
         auto known = KnownLogs::open(path).value();
@@ -24,7 +24,7 @@ TEST(KnownLogs, a_member_with_another_log_is_not_admitted) {
 }
 
 TEST(KnownLogs, a_log_keeps_its_instance_id_and_a_new_log_gets_another) {
-    const storage::testing::TemporaryDirectory directory;
+    const disk::testing::TemporaryDirectory directory;
     const uint64_t instance_id = load_or_create_log_instance_id(directory.path()).value();
     EXPECT_EQ(load_or_create_log_instance_id(directory.path()).value(), instance_id);
     std::filesystem::remove(directory.path() + "/birth");

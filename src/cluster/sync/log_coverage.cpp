@@ -11,13 +11,12 @@ namespace {
 
 using storage::LogSegment;
 
-std::optional<Bytes> read_payload(storage::Disk& disk, const LogSegment& segment,
-                                  raft::Index index) {
+std::optional<Bytes> read_payload(disk::Disk& disk, const LogSegment& segment, raft::Index index) {
     const storage::RecordPlace& location = segment.place(index);
     Bytes out(location.length);
-    const auto file = disk.open(segment.path, storage::OpenMode::read_only);
+    const auto file = disk.open(segment.path, disk::OpenMode::read_only);
     const auto read = file ? (*file)->pread(location.offset() + storage::RECORD_HEADER_BYTES, out)
-                           : storage::DiskResult<size_t>(size_t{0});
+                           : disk::DiskResult<size_t>(size_t{0});
     return read && *read == out.size() ? std::optional(std::move(out)) : std::nullopt;
 }
 
@@ -41,7 +40,7 @@ struct LogStart {
     storage::LogBase base;
 };
 
-std::optional<LogStart> read_log_start(storage::Disk& disk, const std::string& directory) {
+std::optional<LogStart> read_log_start(disk::Disk& disk, const std::string& directory) {
     const auto identity = storage::HardStateStore::read_identity(disk, directory);
     if (!identity || !*identity) {
         return std::nullopt;
@@ -54,7 +53,7 @@ std::optional<LogStart> read_log_start(storage::Disk& disk, const std::string& d
 
 }  // namespace
 
-bool is_behind_log(storage::Disk& disk, const std::string& directory, raft::Index applied_index) {
+bool is_behind_log(disk::Disk& disk, const std::string& directory, raft::Index applied_index) {
     const auto begin = read_log_start(disk, directory);
     if (!begin || begin->base.index <= applied_index) {
         return false;  // This is the case after every clean shutdown.
@@ -63,7 +62,7 @@ bool is_behind_log(storage::Disk& disk, const std::string& directory, raft::Inde
     return log && applied_index + 1 < log->first_index;
 }
 
-std::optional<LogCoverage> inspect_log(storage::Disk& disk, const std::string& directory) {
+std::optional<LogCoverage> inspect_log(disk::Disk& disk, const std::string& directory) {
     const auto begin = read_log_start(disk, directory);
     if (!begin) {
         return std::nullopt;

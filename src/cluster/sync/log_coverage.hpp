@@ -5,7 +5,7 @@
 
 #include <cluster/p2p/network.hpp>
 #include <cluster/raft/raft.hpp>
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 
 #include <optional>
 #include <string>
@@ -27,11 +27,11 @@ struct LogCoverage {
 
 /// Inspects the Raft log in `directory`. Returns nothing if no replica has run there, or if its
 /// identity, hard state or log cannot be read.
-[[nodiscard]] std::optional<LogCoverage> inspect_log(storage::Disk& disk,
+[[nodiscard]] std::optional<LogCoverage> inspect_log(disk::Disk& disk,
                                                      const std::string& directory);
 /// Returns true if the log in `directory` no longer has the entry after `applied_index`, so that a
 /// state at that index cannot catch up from it.
-[[nodiscard]] bool is_behind_log(storage::Disk& disk, const std::string& directory,
+[[nodiscard]] bool is_behind_log(disk::Disk& disk, const std::string& directory,
                                  raft::Index applied_index);
 
 }  // namespace otento::sync

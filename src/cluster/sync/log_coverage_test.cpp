@@ -15,7 +15,7 @@ class LogCoverageTest : public ::testing::Test {
   protected:
     chain::testing::TempFolder folder;
     std::string log = folder.path("raft-wal");
-    std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
+    std::unique_ptr<disk::Disk> disk = disk::make_posix_disk();
     Hash genesis;
     std::vector<storage::LogRecord> records;
 

@@ -101,7 +101,7 @@ std::string contradiction(uint64_t wanted, uint64_t remembered, const std::strin
 
 Result<MemberIdentity, std::string> find_member_identity(const config::NodeOptions& options,
                                                          const config::Datadir& datadir,
-                                                         storage::Disk& disk,
+                                                         disk::Disk& disk,
                                                          const std::string& log_directory,
                                                          const p2p::NodeKey& own_key) {
     auto stored = storage::HardStateStore::read_identity(disk, log_directory);

@@ -6,7 +6,7 @@
 #include <cluster/ordering/snapshot_meta.hpp>
 #include <cluster/p2p/network.hpp>
 #include <cluster/raft/raft.hpp>
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 #include <ledger/config/datadir.hpp>
 #include <ledger/config/options.hpp>
 
@@ -41,7 +41,7 @@ struct MemberIdentity {
 /// Returns an error for the operator if they contradict each other.
 /// @param log_directory  The Raft log's directory, which need not exist.
 [[nodiscard]] Result<MemberIdentity, std::string> find_member_identity(
-    const config::NodeOptions& options, const config::Datadir& datadir, storage::Disk& disk,
+    const config::NodeOptions& options, const config::Datadir& datadir, disk::Disk& disk,
     const std::string& log_directory, const p2p::NodeKey& own_key);
 
 }  // namespace otento::sync

@@ -50,7 +50,7 @@ class MemberIdentityTest : public ::testing::Test {
     config::Datadir datadir;
     std::string log;
     config::NodeOptions options;
-    std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
+    std::unique_ptr<disk::Disk> disk = disk::make_posix_disk();
 };
 
 TEST_F(MemberIdentityTest, the_first_start_uses_the_position_of_the_key) {

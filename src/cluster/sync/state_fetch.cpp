@@ -2,10 +2,10 @@
 
 #include <cluster/consensus/seal.hpp>
 #include <cluster/storage/crc32c.hpp>
-#include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/damaged_chain.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <common/disk/durable_file.hpp>
 #include <ledger/chain/block_store.hpp>
 
 #include <fmt/core.h>
@@ -48,9 +48,9 @@ class Fetch {
             TRY_VOID(fetch(file));
         }
         // Opening the database modifies its files, so none may be fetched again after this point.
-        TRY_VOID(storage::write_durably(options_.directory + DOWNLOAD_COMPLETE_FILE, {}));
+        TRY_VOID(disk::write_durably(options_.directory + DOWNLOAD_COMPLETE_FILE, {}));
         fs::remove(options_.directory + OFFER_FILE, ignored);
-        return storage::sync_folder(options_.directory);
+        return disk::sync_folder(options_.directory);
     }
 
   private:
@@ -61,7 +61,7 @@ class Fetch {
     /// Returns true if an earlier state download can be resumed, because the serving member still
     /// has the database checkpoint that was being downloaded.
     [[nodiscard]] bool resumes() {
-        const auto saved = storage::read_file_if_present(options_.directory + OFFER_FILE);
+        const auto saved = disk::read_file_if_present(options_.directory + OFFER_FILE);
         if (!saved || !*saved) {
             return false;
         }
@@ -93,7 +93,7 @@ class Fetch {
                 fmt::format("not enough disk space: the state needs {} MB, but {} has {} MB free",
                             offer_.bytes / MB, options_.directory, space.available / MB));
         }
-        return storage::write_durably(options_.directory + OFFER_FILE, response);
+        return disk::write_durably(options_.directory + OFFER_FILE, response);
     }
 
     [[nodiscard]] Result<Bytes, std::string> read_chunk(uint64_t file, uint64_t offset,
@@ -144,7 +144,7 @@ class Fetch {
             }
             have += chunk.size();
             have_ += chunk.size();
-            TRY_VOID(storage::append_chunk(path_of(file), chunk, have == size));
+            TRY_VOID(disk::append_chunk(path_of(file), chunk, have == size));
             report();
         } while (have < size);
         return {};
@@ -230,7 +230,7 @@ Result<VerifiedState, std::string> verify_state(chain::Chain& chain) {
 }
 
 Result<void, std::string> finish_state(const std::string& directory) {
-    return storage::write_durably(directory + VERIFIED_FILE, {});
+    return disk::write_durably(directory + VERIFIED_FILE, {});
 }
 
 Result<void, std::string> adopt_state(const std::string& directory, const std::string& chain,
@@ -257,7 +257,7 @@ Result<void, std::string> adopt_state(const std::string& directory, const std::s
     for (const char* mark : {OFFER_FILE, DOWNLOAD_COMPLETE_FILE, VERIFIED_FILE}) {
         fs::remove(chain + mark, error);
     }
-    return storage::sync_folder(fs::path(chain).parent_path().string());
+    return disk::sync_folder(fs::path(chain).parent_path().string());
 }
 
 }  // namespace otento::sync

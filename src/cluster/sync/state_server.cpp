@@ -1,10 +1,10 @@
 #include <cluster/sync/state_server.hpp>
 
 #include <cluster/storage/crc32c.hpp>
-#include <cluster/storage/durable_file.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/random.hpp>
+#include <common/disk/durable_file.hpp>
 #include <ledger/chain/backfill.hpp>
 #include <ledger/chain/history.hpp>
 
@@ -160,7 +160,7 @@ Bytes StateServer::serve(const ReadState& request) {
         request.file < checkpoint->offer.files.size()) {
         const StateFile& file = checkpoint->offer.files[request.file];
         const size_t length = std::min<uint64_t>(request.length, CHUNK_BYTES_MAX);
-        auto read = storage::read_chunk(checkpoint->path + "/" + file.name, request.offset, length);
+        auto read = disk::read_chunk(checkpoint->path + "/" + file.name, request.offset, length);
         if (read) {
             chunk.ok = true;
             chunk.data = *std::move(read);

@@ -2,7 +2,7 @@
 #include <cluster/sync/state_fetch.hpp>
 #include <cluster/sync/state_server.hpp>
 
-#include <cluster/storage/testing/temporary_directory.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <gtest/gtest.h>
 
@@ -88,7 +88,7 @@ class ToServer final : public p2p::Conversation {
 
 class StateTransferTest : public ::testing::Test {
   protected:
-    storage::testing::TemporaryDirectory directory;
+    disk::testing::TemporaryDirectory directory;
     ManualClock clock;
     std::unique_ptr<chain::Chain> chain;
     std::unique_ptr<StateServer> server;

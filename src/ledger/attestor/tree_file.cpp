@@ -1,7 +1,7 @@
 #include <ledger/attestor/tree_file.hpp>
 
-#include <cluster/storage/durable_file.hpp>
 #include <common/crypto/precompiles.hpp>
+#include <common/disk/durable_file.hpp>
 
 #include <filesystem>
 
@@ -52,8 +52,8 @@ std::vector<GroupRecord> TreeFile::read() const {
     RecordCodec codec;
     std::vector<GroupRecord> records;
     for (;;) {
-        const auto chunk = storage::read_chunk(path_, records.size() * RecordCodec::RECORD_BYTES,
-                                               RECORDS_PER_READ * RecordCodec::RECORD_BYTES);
+        const auto chunk = disk::read_chunk(path_, records.size() * RecordCodec::RECORD_BYTES,
+                                            RECORDS_PER_READ * RecordCodec::RECORD_BYTES);
         const auto more = codec.decode(chunk ? BytesView(*chunk) : BytesView());
         records.insert(records.end(), more.begin(), more.end());
         if (more.size() < RECORDS_PER_READ) {
@@ -76,7 +76,7 @@ Result<void, std::string> TreeFile::keep_only(std::span<const GroupRecord> kept)
 }
 
 Result<void, std::string> TreeFile::append(std::span<const GroupRecord> records) {
-    return storage::append_chunk(path_, codec_.encode(records), false);
+    return disk::append_chunk(path_, codec_.encode(records), false);
 }
 
 }  // namespace otento::attestor

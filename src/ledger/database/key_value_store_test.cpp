@@ -1,8 +1,8 @@
 #include <ledger/database/key_value_store.hpp>
 
-#include <cluster/storage/disk.hpp>
-#include <cluster/storage/testing/temporary_directory.hpp>
 #include <common/base/random.hpp>
+#include <common/disk/disk.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <gtest/gtest.h>
 
@@ -48,7 +48,7 @@ class KeyValueStoreTest : public ::testing::Test {
         return value->has_value() ? std::string(as_text(**value)) : "(none)";
     }
 
-    storage::testing::TemporaryDirectory directory_;
+    disk::testing::TemporaryDirectory directory_;
 };
 
 TEST_F(KeyValueStoreTest, keeps_what_was_committed_over_a_restart) {
@@ -439,9 +439,8 @@ class FullDiskDeathTest : public BrokenDiskTest {
         }
         const std::string ballast = path + "/ballast";
         const auto fill = [&] {
-            const auto file = storage::make_posix_disk()
-                                  ->open(ballast, storage::OpenMode::open_or_create)
-                                  .value();
+            const auto file =
+                disk::make_posix_disk()->open(ballast, disk::OpenMode::open_or_create).value();
             uint64_t size = 1 << 20;
             while (file->preallocate(size)) {
                 size += 1 << 20;

@@ -1,7 +1,7 @@
 // Tests how the store reports files that are corrupted on disk.
 #include <ledger/database/key_value_store.hpp>
 
-#include <cluster/storage/testing/temporary_directory.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <gtest/gtest.h>
 
@@ -18,7 +18,7 @@ constexpr ColumnId SECOND = 1;
 
 class StoreDamageTest : public ::testing::Test {
   protected:
-    storage::testing::TemporaryDirectory directory;
+    disk::testing::TemporaryDirectory directory;
     StoreOptions options{.path = directory.path() + "/store",
                          .column_families = {{.name = "first"}, {.name = "second"}}};
     std::vector<Damage> told;

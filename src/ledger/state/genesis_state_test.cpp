@@ -1,7 +1,7 @@
 // Tests that writing a genesis state in batches gives the same state as one block that creates all
 // the accounts.
-#include <cluster/storage/testing/temporary_directory.hpp>
 #include <common/crypto/keccak.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 #include <ledger/state/genesis_state.hpp>
 #include <ledger/state/memory_state.hpp>
 
@@ -12,7 +12,7 @@ namespace {
 
 class GenesisStateTest : public ::testing::Test {
   protected:
-    storage::testing::TemporaryDirectory directory;
+    disk::testing::TemporaryDirectory directory;
 
     [[nodiscard]] std::unique_ptr<database::KeyValueStore> open(const std::string& name) const {
         auto opened = database::KeyValueStore::open(

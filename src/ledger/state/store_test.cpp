@@ -4,10 +4,10 @@
 #include <ledger/state/genesis_state.hpp>
 #include <ledger/state/store.hpp>
 
-#include <cluster/storage/testing/temporary_directory.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/random.hpp>
 #include <common/crypto/keccak.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 #include <ledger/state/memory_state.hpp>
 #include <ledger/state/overlay_view.hpp>
 #include <ledger/state/prove.hpp>
@@ -459,7 +459,7 @@ class RandomChain {
     DiffMaker maker_;
     StoreOptions options_;
     bool has_pruned_ = false;
-    storage::testing::TemporaryDirectory directory_;
+    disk::testing::TemporaryDirectory directory_;
     std::unique_ptr<database::KeyValueStore> kv_;
     std::vector<std::shared_ptr<const Snapshot>> snapshots_;
     std::unique_ptr<Store> store_;
@@ -528,7 +528,7 @@ class StoreTest : public ::testing::Test {
         return layer;
     }
 
-    storage::testing::TemporaryDirectory directory_;
+    disk::testing::TemporaryDirectory directory_;
     std::unique_ptr<database::KeyValueStore> kv_;
     std::unique_ptr<Store> store_;
 };

@@ -61,14 +61,14 @@ void append_entry(Bytes& out, const EncodedTransaction& tx, uint64_t& noted_ms) 
 
 }  // namespace
 
-Result<std::unique_ptr<Journal>, DiskError> Journal::open(storage::Disk& disk, std::string path) {
+Result<std::unique_ptr<Journal>, DiskError> Journal::open(disk::Disk& disk, std::string path) {
     std::unique_ptr<Journal> journal(new Journal(disk, std::move(path)));
     TRY_VOID(journal->load());
     return journal;
 }
 
 Result<void, DiskError> Journal::load() {
-    TRY(file_, disk_.open(path_, storage::OpenMode::open_or_create));
+    TRY(file_, disk_.open(path_, disk::OpenMode::open_or_create));
     TRY(const uint64_t size, file_->size());
     Bytes content(size);
     TRY(const size_t read, file_->pread(0, content));
@@ -164,7 +164,7 @@ Result<void, DiskError> Journal::rewrite(std::span<const EncodedTransaction> txs
     for (const EncodedTransaction& tx : txs) {
         append_entry(content, tx, noted_ms);
     }
-    TRY(auto fresh, disk_.open(fresh_path, storage::OpenMode::open_or_create));
+    TRY(auto fresh, disk_.open(fresh_path, disk::OpenMode::open_or_create));
     TRY_VOID(fresh->truncate(0));
     TRY_VOID(fresh->pwrite(0, content));
     TRY_VOID(disk_.rename(fresh_path, path_));

@@ -3,7 +3,7 @@
 // stands; the records around it stay.
 #pragma once
 
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 #include <ledger/types/recovered_transaction.hpp>
 
 #include <memory>
@@ -13,7 +13,7 @@
 
 namespace otento::txpool {
 
-using storage::DiskError;
+using disk::DiskError;
 using types::EncodedTransaction;
 
 /// One owner. Written data is in the operating system's hands: it survives kill -9, not a power
@@ -21,7 +21,7 @@ using types::EncodedTransaction;
 class Journal {
   public:
     /// Opens or creates the file and reads what is in it. Says in the log what it has to leave out.
-    [[nodiscard]] static Result<std::unique_ptr<Journal>, DiskError> open(storage::Disk& disk,
+    [[nodiscard]] static Result<std::unique_ptr<Journal>, DiskError> open(disk::Disk& disk,
                                                                           std::string path);
 
     /// What the file held when it was opened; once.
@@ -43,14 +43,14 @@ class Journal {
     }
 
   private:
-    Journal(storage::Disk& disk, std::string path) : disk_(disk), path_(std::move(path)) {}
+    Journal(disk::Disk& disk, std::string path) : disk_(disk), path_(std::move(path)) {}
     [[nodiscard]] Result<void, DiskError> load();
     void take(BytesView record);
     [[nodiscard]] Result<void, DiskError> cut_tail();
 
-    storage::Disk& disk_;
+    disk::Disk& disk_;
     std::string path_;
-    std::unique_ptr<storage::File> file_;
+    std::unique_ptr<disk::File> file_;
     uint64_t end_ = 0;   ///< Where the next record goes.
     bool tail_ = false;  ///< Something may lie behind `end_`.
     bool torn_ = false;

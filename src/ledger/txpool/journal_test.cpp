@@ -1,16 +1,16 @@
 // Accepted means committed sooner or later: what the journal took is there after the process died.
 #include <ledger/txpool/journal.hpp>
 
-#include <cluster/storage/testing/sim_disk.hpp>
 #include <common/base/logger.hpp>
 #include <common/crypto/keccak.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <gtest/gtest.h>
 
 namespace otento::txpool {
 namespace {
 
-using storage::testing::SimDisk;
+using disk::testing::SimDisk;
 const std::string PATH = "node/transactions.journal";
 
 Bytes entry(uint8_t fill, size_t size) {

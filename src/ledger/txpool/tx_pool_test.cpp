@@ -1,8 +1,8 @@
 #include <ledger/txpool/tx_pool.hpp>
 
-#include <cluster/storage/testing/sim_disk.hpp>
 #include <common/base/hex.hpp>
 #include <common/crypto/secp256k1.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 #include <ledger/state/memory_state.hpp>
 
 #include <gtest/gtest.h>
@@ -42,7 +42,7 @@ class PoolTest : public ::testing::Test {
         reset();
     }
     /// As after a crash: a pool that knows what the disk has kept.
-    void restart(storage::testing::SimDisk& disk) {
+    void restart(disk::testing::SimDisk& disk) {
         disk.kill();
         auto journal = Journal::open(disk, "journal");
         ASSERT_TRUE(journal.has_value());
@@ -368,7 +368,7 @@ TEST_F(PoolTest, content_is_sorted_and_tells_executable_from_queued) {
 }
 
 TEST_F(PoolTest, local_ones_survive_the_process_and_committed_ones_do_not_come_back) {
-    storage::testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     restart(disk);
     const Sent first = make(key(1), 0);
     EXPECT_EQ(add(first, true), "ok");
@@ -387,7 +387,7 @@ TEST_F(PoolTest, local_ones_survive_the_process_and_committed_ones_do_not_come_b
 }
 
 TEST_F(PoolTest, what_came_from_a_peer_can_be_adopted_and_is_kept_then) {
-    storage::testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     restart(disk);
     const Sent sent = make(key(1), 0);
     EXPECT_FALSE(pool->adopt(sent.hash)) << "not known";
@@ -406,7 +406,7 @@ TEST_F(PoolTest, what_came_from_a_peer_can_be_adopted_and_is_kept_then) {
 }
 
 TEST_F(PoolTest, what_cannot_be_journaled_is_nowhere) {
-    storage::testing::SimDisk disk(1);
+    disk::testing::SimDisk disk(1);
     restart(disk);
     const Sent kept = make(key(1), 0, 1);
     const Sent waits = make(key(1), 2);

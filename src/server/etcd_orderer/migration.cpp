@@ -1,8 +1,8 @@
 #include <server/etcd_orderer/migration.hpp>
 
 #include <cluster/consensus/membership.hpp>
-#include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/join_file.hpp>
+#include <common/disk/durable_file.hpp>
 #include <server/datadir/datadir.hpp>
 #include <server/etcd_orderer/connection.hpp>
 
@@ -20,7 +20,7 @@ constexpr size_t COPY_BATCH_ENTRIES = 100;
 constexpr const char* OLD_RAFT_LOG_SUFFIX = ".before-etcd";
 
 /// Copies into etcd the entries of the local Raft log that some member has not applied yet.
-Result<void, std::string> copy_raft_log(storage::Disk& disk, const std::string& log_directory,
+Result<void, std::string> copy_raft_log(disk::Disk& disk, const std::string& log_directory,
                                         const chain::Chain& chain, etcd::LedgerLog& log,
                                         const ordering::LogFacts& own,
                                         const std::vector<etcd::MigratingMember>& offers) {
@@ -94,7 +94,7 @@ Result<void, std::string> make_raft_base(const config::Datadir& datadir, chain::
     constexpr uint64_t TERMS = uint64_t{1} << 20;
     std::error_code ignored;
     if (!std::filesystem::exists(datadir.raft_base(), ignored)) {
-        TRY(const auto record, storage::read_file_if_present(datadir.ordered_by_etcd()));
+        TRY(const auto record, disk::read_file_if_present(datadir.ordered_by_etcd()));
         auto base = record ? decode_base(*record) : std::nullopt;
         if (!base) {
             return Err(datadir.ordered_by_etcd() +
@@ -107,9 +107,9 @@ Result<void, std::string> make_raft_base(const config::Datadir& datadir, chain::
                      "as soon as all "
                      "members are started without --order",
                      chain.applied_index());
-        TRY_VOID(storage::write_durably(datadir.raft_base(), encode_base(*base)));
+        TRY_VOID(disk::write_durably(datadir.raft_base(), encode_base(*base)));
     }
-    TRY(const auto record, storage::read_file_if_present(datadir.raft_base()));
+    TRY(const auto record, disk::read_file_if_present(datadir.raft_base()));
     const auto base = record ? decode_base(*record) : std::nullopt;
     if (base && chain.applied_index() < base->index) {
         if (const auto skipped = chain.commit_noop(base->index); !skipped) {
@@ -125,7 +125,7 @@ Result<void, std::string> make_raft_base(const config::Datadir& datadir, chain::
 
 }  // namespace
 
-Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, storage::Disk& disk,
+Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, disk::Disk& disk,
                                           const chain::Chain& chain, const ordering::LogFacts& own,
                                           etcd::LedgerLog& log) {
     const std::string log_directory = datadir::raft_log_directory(options);
@@ -180,9 +180,8 @@ Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options, st
 
 Result<void, std::string> save_members(const config::Datadir& datadir, ordering::Term term,
                                        const raft::Configuration& members) {
-    return storage::write_durably(
-        datadir.ordered_by_etcd(),
-        encode_base({.index = 0, .term = term, .configuration = members}));
+    return disk::write_durably(datadir.ordered_by_etcd(),
+                               encode_base({.index = 0, .term = term, .configuration = members}));
 }
 
 Result<void, std::string> return_to_raft(const config::NodeOptions& options,
@@ -196,7 +195,7 @@ Result<void, std::string> return_to_raft(const config::NodeOptions& options,
     if (std::filesystem::exists(datadir.joined(), ignored)) {
         return {};  // The node was behind, and has since fetched the state from a member.
     }
-    TRY(const auto record, storage::read_file_if_present(datadir.raft_base()));
+    TRY(const auto record, disk::read_file_if_present(datadir.raft_base()));
     auto base = record ? decode_base(*record) : std::nullopt;
     if (base) {
         std::erase_if(base->configuration.members, [&options](const raft::Member& member) {

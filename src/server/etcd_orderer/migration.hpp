@@ -3,8 +3,8 @@
 
 #include <cluster/etcd/ledger_log.hpp>
 #include <cluster/ordering/new_epoch.hpp>
-#include <cluster/storage/disk.hpp>
 #include <cluster/sync/member_identity.hpp>
+#include <common/disk/disk.hpp>
 #include <ledger/chain/chain.hpp>
 #include <ledger/config/datadir.hpp>
 #include <ledger/config/options.hpp>
@@ -18,8 +18,7 @@ namespace otento::etcd_orderer {
 /// Raft log's directory.
 /// @param own  The position and membership of this node's Raft log.
 [[nodiscard]] Result<void, std::string> migrate_to_etcd(const config::NodeOptions& options,
-                                                        storage::Disk& disk,
-                                                        const chain::Chain& chain,
+                                                        disk::Disk& disk, const chain::Chain& chain,
                                                         const ordering::LogFacts& own,
                                                         etcd::LedgerLog& log);
 

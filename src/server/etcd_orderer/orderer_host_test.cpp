@@ -141,7 +141,7 @@ class OrdererHostTest : public testing::TestWithParam<Kind> {
 
     static inline std::unique_ptr<etcd::testing::Server> server_;
     TempFolder folder_;
-    std::unique_ptr<storage::Disk> disk_ = storage::make_posix_disk();
+    std::unique_ptr<disk::Disk> disk_ = disk::make_posix_disk();
 };
 
 TEST_P(OrdererHostTest, delivers_each_proposal_once_and_in_order) {

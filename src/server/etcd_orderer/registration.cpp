@@ -1,10 +1,10 @@
 #include <server/etcd_orderer/registration.hpp>
 
 #include <cluster/consensus/membership.hpp>
-#include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/generation.hpp>
 #include <cluster/sync/member_directory.hpp>
 #include <common/base/hex.hpp>
+#include <common/disk/durable_file.hpp>
 #include <common/sources/source_check.hpp>
 #include <server/datadir/datadir.hpp>
 #include <server/etcd_orderer/connection.hpp>
@@ -201,7 +201,7 @@ Result<Registration, std::string> add_member(const RegisteringNode& node, const 
     std::filesystem::remove(datadir.raft_base(), ignored);
 
     if (!continues) {
-        TRY_VOID(storage::write_durably(datadir.fetch_wanted(), {}));
+        TRY_VOID(disk::write_durably(datadir.fetch_wanted(), {}));
     }
     out.needs_state = std::filesystem::exists(datadir.fetch_wanted(), ignored);
     if (!out.needs_state) {

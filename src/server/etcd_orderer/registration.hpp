@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cluster/etcd/ledger_log.hpp>
-#include <cluster/storage/disk.hpp>
 #include <cluster/sync/joiner.hpp>
+#include <common/disk/disk.hpp>
 #include <ledger/chain/chain.hpp>
 #include <ledger/config/datadir.hpp>
 #include <ledger/config/options.hpp>
@@ -32,7 +32,7 @@ struct Registration {
 struct RegisteringNode {
     const config::NodeOptions& options;
     const config::Datadir& datadir;
-    storage::Disk& disk;
+    disk::Disk& disk;
     chain::Chain& chain;
     crypto::PublicKey public_key;
     /// Returns why a node with an empty chain must not create a new log, or an empty string.

@@ -1,12 +1,12 @@
 #include <server/lifecycle/chain_loader.hpp>
 
-#include <cluster/storage/durable_file.hpp>
 #include <cluster/sync/damaged_chain.hpp>
 #include <cluster/sync/join_file.hpp>
 #include <cluster/sync/log_coverage.hpp>
 #include <cluster/sync/state_fetch.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <common/disk/durable_file.hpp>
 #include <ledger/chain/rule_change.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
@@ -24,7 +24,7 @@ namespace {
 struct ChainLoader {
     const config::NodeOptions& options;
     const config::Datadir& datadir;
-    storage::Disk& disk;
+    disk::Disk& disk;
     health::ChainHealth& health;
     LoadedChain& loaded;
     const std::string log_directory = datadir::raft_log_directory(options);
@@ -96,7 +96,7 @@ Result<void, datadir::StartError> ChainLoader::handle_damage(const std::string& 
     health.clear();
     if (sources.replay_until == 0) {
         TRY_VOID(datadir::with_code(datadir::DISK_FAILED,
-                                    storage::write_durably(datadir.fetch_wanted(), {})));
+                                    disk::write_durably(datadir.fetch_wanted(), {})));
     }
     if (const auto marked = sync::mark_damaged(datadir.chain(), damage); !marked) {
         logger::warn("start", "{}", marked.error());
@@ -176,12 +176,12 @@ Result<void, datadir::StartError> ChainLoader::check_against_log() {
                  "fetching the state from another member",
                  applied);
     return datadir::with_code(datadir::DISK_FAILED,
-                              storage::write_durably(datadir.fetch_wanted(), {}));
+                              disk::write_durably(datadir.fetch_wanted(), {}));
 }
 
 }  // namespace
 
-ChainSources find_chain_sources(storage::Disk& disk, const std::string& log_directory,
+ChainSources find_chain_sources(disk::Disk& disk, const std::string& log_directory,
                                 const config::Datadir& datadir) {
     ChainSources out;
     if (const auto log = sync::inspect_log(disk, log_directory)) {
@@ -194,7 +194,7 @@ ChainSources find_chain_sources(storage::Disk& disk, const std::string& log_dire
 }
 
 Result<void, datadir::StartError> load_chain(const config::NodeOptions& options,
-                                             const config::Datadir& datadir, storage::Disk& disk,
+                                             const config::Datadir& datadir, disk::Disk& disk,
                                              health::ChainHealth& health, LoadedChain& out) {
     ChainLoader loader{options, datadir, disk, health, out};
     TRY_VOID(loader.open());

@@ -5,7 +5,7 @@
 #include <cluster/health/chain_health.hpp>
 #include <cluster/p2p/network.hpp>
 #include <cluster/raft/raft.hpp>
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 #include <server/datadir/datadir.hpp>
 #include <server/datadir/start_error.hpp>
 
@@ -28,7 +28,7 @@ struct ChainSources {
 
 /// Returns the sources for rebuilding the chain, according to the Raft log or, if there is no log
 /// yet, to the member list that the node received when it joined.
-[[nodiscard]] ChainSources find_chain_sources(storage::Disk& disk, const std::string& log_directory,
+[[nodiscard]] ChainSources find_chain_sources(disk::Disk& disk, const std::string& log_directory,
                                               const config::Datadir& datadir);
 
 /// A node's open chain, with the genesis and rules under which it was opened.
@@ -46,7 +46,7 @@ struct LoadedChain {
 /// @param health  Receives reports of damage, now and later. It must outlive the chain.
 [[nodiscard]] Result<void, datadir::StartError> load_chain(const config::NodeOptions& options,
                                                            const config::Datadir& datadir,
-                                                           storage::Disk& disk,
+                                                           disk::Disk& disk,
                                                            health::ChainHealth& health,
                                                            LoadedChain& out);
 

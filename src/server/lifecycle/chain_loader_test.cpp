@@ -29,7 +29,7 @@ class ChainLoaderTest : public ::testing::Test {
 
     chain::testing::TempFolder folder;
     config::NodeOptions options;
-    std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
+    std::unique_ptr<disk::Disk> disk = disk::make_posix_disk();
     health::ChainHealth damage;
     LoadedChain first;
     LoadedChain second;

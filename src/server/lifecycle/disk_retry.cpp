@@ -16,8 +16,8 @@ constexpr uint64_t PROBE_INTERVAL_MS = 1'000;
 }  // namespace
 
 /// Tries a write in each folder that the node uses, and returns the first error.
-std::optional<storage::DiskError> DiskRetry::probe() const {
-    const auto disk = storage::make_posix_disk();
+std::optional<disk::DiskError> DiskRetry::probe() const {
+    const auto disk = disk::make_posix_disk();
     return health::probe_disk(*disk, {config::Datadir{.root = options_.datadir}.geth(),
                                       datadir::raft_log_directory(options_)});
 }

@@ -30,7 +30,7 @@ class DiskRetry {
     [[nodiscard]] int wait_to_restart(const std::string& error) { return wait(error, true); }
 
   private:
-    [[nodiscard]] std::optional<storage::DiskError> probe() const;
+    [[nodiscard]] std::optional<disk::DiskError> probe() const;
     [[nodiscard]] int wait(const std::string& error, bool serving);
     [[nodiscard]] int sleep(uint64_t ms) const;
 

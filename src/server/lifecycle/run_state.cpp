@@ -1,6 +1,6 @@
 #include <server/lifecycle/run_state.hpp>
 
-#include <cluster/storage/durable_file.hpp>
+#include <common/disk/durable_file.hpp>
 
 namespace otento::lifecycle {
 
@@ -10,7 +10,7 @@ void RunState::request_restart() {
 }
 
 void RunState::restart_to_fetch_state(const std::string& marker_path) {
-    if (const auto marked = storage::write_durably(marker_path, {}); !marked) {
+    if (const auto marked = disk::write_durably(marker_path, {}); !marked) {
         failure_.set(
             std::make_shared<const datadir::StartError>(datadir::DISK_FAILED, marked.error()));
     }

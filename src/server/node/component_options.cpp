@@ -119,8 +119,8 @@ std::string client_version(const config::NodeOptions& options) {
 datadir::StartError start_error_of(const ordering::StartError& error) {
     switch (error.code) {
         case ordering::StartError::disk:
-            return {error.disk_code == storage::DiskError::locked ? datadir::DATADIR_IN_USE
-                                                                  : datadir::DISK_FAILED,
+            return {error.disk_code == disk::DiskError::locked ? datadir::DATADIR_IN_USE
+                                                               : datadir::DISK_FAILED,
                     error.text};
         case ordering::StartError::other_identity:
             return {datadir::MEMBER_IDENTITY_INVALID, error.text};

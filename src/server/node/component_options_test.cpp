@@ -22,12 +22,11 @@ TEST(ComponentOptions, a_node_announces_its_address_only_with_advertise) {
 
 TEST(ComponentOptions, raft_log_errors_get_a_code_by_cause) {
     using Error = ordering::StartError;
-    const auto code = [](Error::Code cause,
-                         storage::DiskError::Code disk = storage::DiskError::io) {
+    const auto code = [](Error::Code cause, disk::DiskError::Code disk = disk::DiskError::io) {
         return start_error_of({.code = cause, .disk_code = disk, .text = "text"}).code.name;
     };
     EXPECT_EQ(code(Error::disk), "DISK_FAILED");
-    EXPECT_EQ(code(Error::disk, storage::DiskError::locked), "DATADIR_IN_USE");
+    EXPECT_EQ(code(Error::disk, disk::DiskError::locked), "DATADIR_IN_USE");
     EXPECT_EQ(code(Error::damaged), "RAFT_LOG_DAMAGED");
     EXPECT_EQ(code(Error::log_lost), "RAFT_LOG_DAMAGED");
     EXPECT_EQ(code(Error::other_identity), "MEMBER_IDENTITY_INVALID");

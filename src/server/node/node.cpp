@@ -81,7 +81,7 @@ struct Node::Components {
     lifecycle::ReadArchivedGeneration archived_generation;
     rpc::Confirmations confirmations{clock, options.confirmations};
     std::unique_ptr<rpc::LocalAccounts> accounts;  ///< Must outlive every pending send.
-    std::unique_ptr<storage::Disk> disk = storage::make_posix_disk();
+    std::unique_ptr<disk::Disk> disk = disk::make_posix_disk();
     runtime::ThreadPool recovery{RECOVERY_WORKERS};
     health::ChainHealth chain_health;
     lifecycle::LoadedChain loaded;

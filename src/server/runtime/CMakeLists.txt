@@ -6,5 +6,5 @@ otento_module(runtime
     transaction_admission.cpp
   TESTS commit_waits_test.cpp compaction_policy_test.cpp contract_allowlist_test.cpp head_report_test.cpp
     ledger_host_test.cpp permissions_test.cpp thread_pool_test.cpp
-  TEST_SOURCES ../../ledger/chain/testing/fixture.cpp ../../cluster/storage/testing/sim_disk.cpp
+  TEST_SOURCES ../../ledger/chain/testing/fixture.cpp ../../common/disk/testing/sim_disk.cpp
   TEST_DEPS permission_genesis)

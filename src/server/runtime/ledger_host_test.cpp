@@ -1,6 +1,6 @@
 // Follows a client's transaction through the ledger and relay threads. The tests check when it is
 // acknowledged, and that a rejected transaction leaves no trace. The other members are fakes.
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 #include <ledger/chain/testing/fixture.hpp>
 #include <server/runtime/ledger_host.hpp>
 
@@ -14,7 +14,7 @@ namespace otento::runtime {
 namespace {
 
 using namespace chain::testing;
-using storage::testing::SimDisk;
+using disk::testing::SimDisk;
 
 constexpr auto PATIENCE = std::chrono::seconds(120);
 

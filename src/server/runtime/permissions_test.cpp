@@ -1,8 +1,8 @@
 #include <server/runtime/permissions.hpp>
 
-#include <cluster/storage/testing/temporary_directory.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 #include <ledger/config/static_nodes.hpp>
 
 #include <gtest/gtest.h>
@@ -38,7 +38,7 @@ class PermissionsTest : public ::testing::Test {
         return config::print_static_nodes(nodes);
     }
 
-    storage::testing::TemporaryDirectory directory;
+    disk::testing::TemporaryDirectory directory;
 };
 
 TEST_F(PermissionsTest, off_everybody_is_let_in) {

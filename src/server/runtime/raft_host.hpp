@@ -107,7 +107,7 @@ class RaftHost final : public OrdererHost,
     };
     struct Synced {
         uint64_t job = 0;
-        storage::DiskResult<void> result;
+        disk::DiskResult<void> result;
         double seconds = 0;
     };
     struct Applied {

@@ -1,5 +1,5 @@
 // An object store that keeps an archive in a local directory.
-#include <cluster/storage/durable_file.hpp>
+#include <common/disk/durable_file.hpp>
 #include <tools/archive/error_codes.hpp>
 #include <tools/archive/object_store.hpp>
 
@@ -170,8 +170,7 @@ class DirectoryStore final : public ObjectStore {
     }
 
     [[nodiscard]] static ToolResult<void> sync_folder_of(const std::string& path) {
-        if (const auto synced = storage::sync_folder(fs::path(path).parent_path().string());
-            !synced) {
+        if (const auto synced = disk::sync_folder(fs::path(path).parent_path().string()); !synced) {
             return Err(
                 ToolError{.code = ARCHIVE_UNAVAILABLE, .text = synced.error(), .temporary = true});
         }

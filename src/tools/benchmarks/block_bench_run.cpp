@@ -185,7 +185,7 @@ class BlockLog {
     static Result<std::unique_ptr<BlockLog>, std::string> open(const std::string& directory) {
         auto out = std::make_unique<BlockLog>();
         std::filesystem::create_directories(directory);
-        out->disk_ = storage::make_posix_disk();
+        out->disk_ = disk::make_posix_disk();
         auto log = storage::SegmentLog::open(*out->disk_, {.directory = directory}, {});
         if (!log) {
             return Err(log.error().text);
@@ -200,7 +200,7 @@ class BlockLog {
     }
 
   private:
-    std::unique_ptr<storage::Disk> disk_;
+    std::unique_ptr<disk::Disk> disk_;
     std::optional<storage::SegmentLog> log_;
 };
 

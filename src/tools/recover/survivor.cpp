@@ -20,8 +20,7 @@ constexpr uint32_t RESPONSE_TIMEOUT_MS = 3'000;
 
 /// Returns the chain that the surviving node would have after applying its entire Raft log. The
 /// caller must fill in the result's `generation` field. `chain` must outlive the result.
-Result<SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain,
-                                                       storage::Disk& disk,
+Result<SurvivorChain, std::string> read_survivor_chain(const chain::Chain& chain, disk::Disk& disk,
                                                        const std::string& log_directory) {
     std::vector<Hash> hashes{chain.head()->hash};  // The applied head, then the log's blocks.
     TRY_VOID(ordering::read_entries(
@@ -92,7 +91,7 @@ std::optional<Hash> next_block_hash(const raft::Entry& entry, const Hash& parent
                                             : std::optional(types::header_hash(block->header));
 }
 
-ToolResult<Survivor> open_survivor(const config::NodeOptions& options, storage::Disk& disk) {
+ToolResult<Survivor> open_survivor(const config::NodeOptions& options, disk::Disk& disk) {
     using tool_error::TOOL_DATADIR_UNUSABLE;
     Survivor out;
     TRY(out.chain, with_code(TOOL_DATADIR_UNUSABLE, datadir::open_existing_chain(options)));

@@ -3,8 +3,8 @@
 #pragma once
 
 #include <cluster/ordering/new_epoch.hpp>
-#include <cluster/storage/disk.hpp>
 #include <cluster/sync/dialer.hpp>
+#include <common/disk/disk.hpp>
 #include <ledger/chain/chain.hpp>
 #include <ledger/config/options.hpp>
 #include <tools/recover/archive_check.hpp>
@@ -32,7 +32,7 @@ struct Survivor {
 /// Opens the chain and reads the Raft log of a stopped member. Fails if the data directory is in
 /// use, has no Raft log, or has another node key than the log.
 [[nodiscard]] ToolResult<Survivor> open_survivor(const config::NodeOptions& options,
-                                                 storage::Disk& disk);
+                                                 disk::Disk& disk);
 
 /// Returns the status of every member in the surviving node's newest Raft configuration. Contacts
 /// the other members one after another, and blocks until each has responded or timed out.

@@ -21,7 +21,7 @@ TEST(NextBlockHash, accepts_only_a_block_that_extends_the_chain) {
 TEST(OpenSurvivor, rejects_a_missing_data_directory) {
     config::NodeOptions options;
     options.datadir = "/no/such/directory";
-    EXPECT_EQ(open_survivor(options, *storage::make_posix_disk()).error().code,
+    EXPECT_EQ(open_survivor(options, *disk::make_posix_disk()).error().code,
               tool_error::TOOL_DATADIR_UNUSABLE);
 }
 

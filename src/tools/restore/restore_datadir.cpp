@@ -1,7 +1,7 @@
 #include <tools/restore/restore_datadir.hpp>
 
-#include <cluster/storage/durable_file.hpp>
 #include <common/base/hex.hpp>
+#include <common/disk/durable_file.hpp>
 #include <common/text/text_file.hpp>
 #include <ledger/config/genesis.hpp>
 #include <tools/archive/damage.hpp>
@@ -133,7 +133,7 @@ ToolResult<std::optional<uint64_t>> start_from_snapshot(const config::NodeOption
                                         error.message()));
     }
     fs::remove_all(replaced, error);
-    TRY_VOID(with_code(tool_error::TOOL_STORAGE_FAILED, storage::sync_folder(directory.geth())));
+    TRY_VOID(with_code(tool_error::TOOL_STORAGE_FAILED, disk::sync_folder(directory.geth())));
     TRY(opened.chain,
         with_code(TOOL_DATADIR_UNUSABLE,
                   datadir::open_chain(options, directory,
@@ -145,14 +145,14 @@ ToolResult<std::optional<uint64_t>> start_from_snapshot(const config::NodeOption
 ToolResult<void> write_restored_from(const config::Datadir& directory,
                                      const datadir::ArchiveLocation& archive) {
     return with_code(tool_error::TOOL_STORAGE_FAILED,
-                     storage::write_durably(directory.restored_from(),
-                                            bytes_of(datadir::print_restored_from(archive))));
+                     disk::write_durably(directory.restored_from(),
+                                         bytes_of(datadir::print_restored_from(archive))));
 }
 
 ToolResult<void> write_generation(const config::Datadir& directory, uint64_t generation) {
     return with_code(
         tool_error::TOOL_STORAGE_FAILED,
-        storage::write_durably(directory.generation(), bytes_of(fmt::format("{}\n", generation))));
+        disk::write_durably(directory.generation(), bytes_of(fmt::format("{}\n", generation))));
 }
 
 }  // namespace otento::restore

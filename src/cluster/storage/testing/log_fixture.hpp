@@ -2,7 +2,7 @@
 #pragma once
 
 #include <cluster/storage/segment_log.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
 #include <gtest/gtest.h>
 
@@ -10,6 +10,8 @@
 #include <vector>
 
 namespace otento::storage::testing {
+
+using disk::testing::SimDisk;
 
 inline Bytes random_bytes(Random& random, size_t size) {
     Bytes out(size);

@@ -1,13 +1,13 @@
 // PosixDisk on a real directory, SimDisk's way of forgetting, and what both must have in common.
-#include <cluster/storage/disk.hpp>
-#include <cluster/storage/testing/sim_disk.hpp>
-#include <cluster/storage/testing/temporary_directory.hpp>
+#include <common/disk/disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
+#include <common/disk/testing/temporary_directory.hpp>
 
 #include <gtest/gtest.h>
 
 #include <thread>
 
-namespace otento::storage {
+namespace otento::disk {
 namespace {
 
 using testing::SimDisk;
@@ -194,4 +194,4 @@ TEST(SimDisk, a_failed_sync_loses_some_sectors_for_good) {
 }
 
 }  // namespace
-}  // namespace otento::storage
+}  // namespace otento::disk

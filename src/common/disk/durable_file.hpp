@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace otento::storage {
+namespace otento::disk {
 
 /// Replaces the file at `path` atomically by writing, syncing and renaming a temporary file. The
 /// content is durable when the function returns.
@@ -27,4 +27,4 @@ namespace otento::storage {
 /// Syncs a directory, so that files created, renamed or deleted in it survive a power loss.
 [[nodiscard]] Result<void, std::string> sync_folder(const std::string& path);
 
-}  // namespace otento::storage
+}  // namespace otento::disk

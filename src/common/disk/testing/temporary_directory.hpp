@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <string>
 
-namespace otento::storage::testing {
+namespace otento::disk::testing {
 
 class TemporaryDirectory {
   public:
@@ -29,4 +29,4 @@ class TemporaryDirectory {
     std::string path_;
 };
 
-}  // namespace otento::storage::testing
+}  // namespace otento::disk::testing

@@ -3,13 +3,13 @@
 // simulator.
 #pragma once
 
-#include <cluster/storage/disk.hpp>
 #include <common/base/random.hpp>
+#include <common/disk/disk.hpp>
 
 #include <map>
 #include <optional>
 
-namespace otento::storage::testing {
+namespace otento::disk::testing {
 
 /// Not thread-safe. Files opened before a crash answer with errors after it.
 class SimDisk final : public Disk {
@@ -115,4 +115,4 @@ class SimDisk final : public Disk {
     uint64_t syncs_ = 0;
 };
 
-}  // namespace otento::storage::testing
+}  // namespace otento::disk::testing

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace otento::storage {
+namespace otento::disk {
 
 /// Why a disk operation failed. `no_space` is an answer callers recover from; the rest mostly is
 /// not.
@@ -100,4 +100,4 @@ class Disk {
 /// The operating system's files. Blocks for as long as the disk takes; sync() is fdatasync.
 [[nodiscard]] std::unique_ptr<Disk> make_posix_disk();
 
-}  // namespace otento::storage
+}  // namespace otento::disk

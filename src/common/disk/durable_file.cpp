@@ -1,6 +1,6 @@
-#include <cluster/storage/durable_file.hpp>
+#include <common/disk/durable_file.hpp>
 
-#include <cluster/storage/descriptor.hpp>
+#include <common/disk/descriptor.hpp>
 
 #include <fmt/core.h>
 
@@ -10,7 +10,7 @@
 #include <cstring>
 #include <filesystem>
 
-namespace otento::storage {
+namespace otento::disk {
 namespace {
 
 constexpr size_t BYTES_MAX = size_t{64} << 20;
@@ -108,4 +108,4 @@ Result<std::optional<Bytes>, std::string> read_file_if_present(const std::string
     }
 }
 
-}  // namespace otento::storage
+}  // namespace otento::disk

@@ -1,6 +1,6 @@
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 
-namespace otento::storage {
+namespace otento::disk {
 
 std::string_view to_string(DiskError::Code code) noexcept {
     switch (code) {
@@ -20,4 +20,4 @@ std::string_view to_string(DiskError::Code code) noexcept {
     return "unknown";
 }
 
-}  // namespace otento::storage
+}  // namespace otento::disk

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace otento::storage {
+namespace otento::disk {
 
 class Descriptor {
   public:
@@ -26,4 +26,4 @@ class Descriptor {
     int number_;
 };
 
-}  // namespace otento::storage
+}  // namespace otento::disk

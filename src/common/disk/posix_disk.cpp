@@ -1,7 +1,7 @@
 // Disk on Linux system calls.
-#include <cluster/storage/disk.hpp>
+#include <common/disk/disk.hpp>
 
-#include <cluster/storage/descriptor.hpp>
+#include <common/disk/descriptor.hpp>
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -15,7 +15,7 @@
 #include <cstring>
 #include <utility>
 
-namespace otento::storage {
+namespace otento::disk {
 namespace {
 
 DiskError error_of(int number, const char* operation, const std::string& path) {
@@ -276,4 +276,4 @@ std::unique_ptr<Disk> make_posix_disk() {
     return std::make_unique<PosixDisk>();
 }
 
-}  // namespace otento::storage
+}  // namespace otento::disk

@@ -1,6 +1,6 @@
-#include <cluster/storage/testing/sim_disk.hpp>
+#include <common/disk/testing/sim_disk.hpp>
 
-namespace otento::storage::testing {
+namespace otento::disk::testing {
 namespace {
 
 // While the process writes, the system writes back some earlier version by itself now and then.
@@ -406,4 +406,4 @@ DiskResult<std::unique_ptr<DiskLock>> SimDisk::lock(const std::string& /*path*/)
     return std::make_unique<DiskLock>();
 }
 
-}  // namespace otento::storage::testing
+}  // namespace otento::disk::testing
