@@ -6,7 +6,7 @@
 # A program contains the whole unit of every module that it uses. A release unit therefore holds only modules that the same
 # programs need. Its modules are listed from low to high, and agree on EXCEPTIONS.
 set(units_release formats chain cluster server fleet wallet_core wallet_api tools measurements)
-set(unit_formats text sources cli tlog types jsonrpc jwt client config)
+set(unit_formats text sources cli tlog types jsonrpc eth_json jwt client config)
 set(unit_chain database trie state execution permission permission_genesis disk storage chain txpool tracing attestor keystore)
 # sync is last in its units, because <resolv.h> defines macros that clash with opcode names.
 set(unit_cluster raft ordering autopilot consensus p2p consistency etcd sync)

@@ -20,7 +20,7 @@ set(evm_ways ../../src/ledger/evm/testing/memory_host.cpp ../../src/ledger/evm/t
 otento_fuzz(fuzz_evm DEPS evm SOURCES ${evm_ways})
 otento_fuzz(fuzz_evm_ways DEPS evm SOURCES ${evm_ways})
 otento_fuzz(fuzz_execution DEPS execution)
-otento_fuzz(fuzz_jsonrpc DEPS jsonrpc)
+otento_fuzz(fuzz_jsonrpc DEPS eth_json)
 otento_fuzz(fuzz_jwt DEPS jwt)
 otento_fuzz(fuzz_tlog DEPS attestor)
 otento_fuzz(fuzz_requests DEPS rpc)

@@ -1,11 +1,12 @@
 // Any bytes as a request body: parsed, read as a message, and every parameter tried with every
 // decoder.
-#include <common/jsonrpc/call.hpp>
 #include <common/jsonrpc/envelope.hpp>
 #include <common/jsonrpc/params.hpp>
+#include <ledger/eth_json/call.hpp>
 
 namespace {
 
+using namespace otento::eth_json;
 using namespace otento::jsonrpc;
 
 void try_decoders(Value value) {

@@ -18,7 +18,7 @@ class Params {
     /// Error -32602 if there are more than `count`.
     [[nodiscard]] Result<void, Error> at_most(size_t count) const;
 
-    /// Parameter `index` by a decoder of decode.hpp or call.hpp; missing or null is an error.
+    /// Parameter `index` by a decoder of decode.hpp or eth_json; missing or null is an error.
     template <typename T>
     [[nodiscard]] Result<T, Error> required(size_t index,
                                             Result<T, Cause> (*decoder)(Value)) const {

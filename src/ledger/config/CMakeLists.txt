@@ -1,5 +1,5 @@
 otento_module(config
-  DEPS cli jsonrpc text
+  DEPS cli jsonrpc text types
   LIBS tomlplusplus::tomlplusplus
   SOURCES attest_flags.cpp command_line.cpp enode.cpp foreign_flags.cpp genesis.cpp genesis_alloc.cpp
     genesis_check.cpp genesis_config.cpp genesis_forks.cpp genesis_outline.cpp genesis_print.cpp genesis_split.cpp

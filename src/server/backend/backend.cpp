@@ -383,7 +383,7 @@ std::string NodeBackend::metrics() const {
                          .attestation = parts_.attestation.status(*parts_.chain.view())});
 }
 
-jsonrpc::BlockTime NodeBackend::time_of(const types::Header& header, rpc::TimeUnit unit) const {
+eth_json::BlockTime NodeBackend::time_of(const types::Header& header, rpc::TimeUnit unit) const {
     return displayed_time(header, parts_.chain.config(), shows_seconds(unit, options_.seconds));
 }
 

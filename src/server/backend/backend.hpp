@@ -94,8 +94,8 @@ class NodeBackend final : public rpc::Backend {
 
     [[nodiscard]] rpc::Readiness readiness() const override;
     [[nodiscard]] std::string metrics() const override;
-    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header,
-                                             rpc::TimeUnit unit) const override;
+    [[nodiscard]] eth_json::BlockTime time_of(const types::Header& header,
+                                              rpc::TimeUnit unit) const override;
 
     /// From here on not ready: load balancers turn away before connections close.
     void begin_shutdown() noexcept { stopping_ = true; }

@@ -4,8 +4,8 @@
 
 namespace otento::backend {
 
-jsonrpc::BlockTime displayed_time(const types::Header& header, const types::ChainConfig& config,
-                                  bool seconds) {
+eth_json::BlockTime displayed_time(const types::Header& header, const types::ChainConfig& config,
+                                   bool seconds) {
     const uint64_t units = config.time_units_at(header.number);
     if (const auto seal = consensus::read_seal(header)) {
         return {.timestamp = header.timestamp / (seconds ? units : 1), .nanos = seal->timestamp_ns};

@@ -1,7 +1,7 @@
 // How JSON-RPC responses show the timestamp of a block.
 #pragma once
 
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <ledger/types/genesis.hpp>
 #include <server/rpc/time_unit.hpp>
 
@@ -16,7 +16,7 @@ namespace otento::backend {
 /// instead of seconds, and most client libraries fail on numbers that large.
 /// @param seconds  If true, such timestamps are shown in seconds, with
 /// the nanoseconds in a separate field.
-[[nodiscard]] jsonrpc::BlockTime displayed_time(const types::Header& header,
-                                                const types::ChainConfig& config, bool seconds);
+[[nodiscard]] eth_json::BlockTime displayed_time(const types::Header& header,
+                                                 const types::ChainConfig& config, bool seconds);
 
 }  // namespace otento::backend

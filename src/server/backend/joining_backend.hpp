@@ -95,8 +95,8 @@ class JoiningBackend final : public rpc::Backend {
         readings.chain = &parts_.chain;
         return metrics_text(readings);
     }
-    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header,
-                                             rpc::TimeUnit unit) const override {
+    [[nodiscard]] eth_json::BlockTime time_of(const types::Header& header,
+                                              rpc::TimeUnit unit) const override {
         return displayed_time(header, parts_.chain.config(), shows_seconds(unit, parts_.seconds));
     }
 

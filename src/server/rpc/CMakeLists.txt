@@ -1,6 +1,6 @@
 otento_page(page_files explorer rpc)
 otento_module(rpc
-  DEPS jsonrpc net chain txpool keystore tracing autopilot consistency attestor
+  DEPS eth_json net chain txpool keystore tracing autopilot consistency attestor
   EXCEPTIONS
   SOURCES ${page_files} cluster_form.cpp cluster_pool.cpp errors.cpp lookup.cpp
     dispatch/discover.cpp dispatch/dispatcher.cpp dispatch/freshness.cpp dispatch/http_gateway.cpp dispatch/operator_guard.cpp

@@ -8,8 +8,8 @@
 #include <common/base/error_code.hpp>
 #include <common/base/result.hpp>
 #include <common/base/uint256.hpp>
-#include <common/jsonrpc/forms.hpp>
 #include <ledger/chain/chain_view.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <ledger/txpool/pool_index.hpp>
 #include <ledger/types/recovered_transaction.hpp>
 #include <server/rpc/submission/local_accounts.hpp>
@@ -192,8 +192,8 @@ class Backend {
     /// Prometheus text exposition.
     [[nodiscard]] virtual std::string metrics() const = 0;
     /// Returns a block's timestamp in the unit that a client has chosen.
-    [[nodiscard]] virtual jsonrpc::BlockTime time_of(const types::Header& header,
-                                                     TimeUnit unit) const = 0;
+    [[nodiscard]] virtual eth_json::BlockTime time_of(const types::Header& header,
+                                                      TimeUnit unit) const = 0;
 };
 
 }  // namespace otento::rpc

@@ -100,8 +100,8 @@ Result<BlockParam, Error> block_param(const Params& params, size_t index) {
     return param.value_or(BlockParam{});
 }
 
-jsonrpc::MinedAt mined_at(const Backend& backend, TimeUnit unit, const chain::ChainView& view,
-                          const chain::ExecutedBlock& block, size_t index) {
+eth_json::MinedAt mined_at(const Backend& backend, TimeUnit unit, const chain::ChainView& view,
+                           const chain::ExecutedBlock& block, size_t index) {
     const auto& header = block.block->header;
     return {.block_hash = block.hash,
             .block_number = header.number,
@@ -127,11 +127,11 @@ struct BlockReceiptParts {
     std::shared_ptr<const RevertReasons::ByIndex> revert_reasons;  ///< May be null.
 };
 
-void write_receipt_at(const chain::ExecutedBlock& block, const jsonrpc::MinedAt& mined,
+void write_receipt_at(const chain::ExecutedBlock& block, const eth_json::MinedAt& mined,
                       const BlockReceiptParts& shared, uint64_t first_log, Writer& out) {
     const size_t index = mined.index;
     const bool reverted = shared.revert_reasons && shared.revert_reasons->contains(index);
-    jsonrpc::write_receipt(
+    eth_json::write_receipt(
         out, block.receipts[index],
         {.tx = block.block->transactions[index],
          .tx_hash = block.tx_hashes[index],
@@ -162,7 +162,7 @@ void write_receipt_of(const ReceiptFormat& format, const chain::ChainView& view,
 
 void write_receipts_of(const ReceiptFormat& format, const chain::ChainView& view,
                        const chain::ExecutedBlock& block, Writer& out) {
-    jsonrpc::MinedAt mined = mined_at(format.backend, format.time_unit, view, block, 0);
+    eth_json::MinedAt mined = mined_at(format.backend, format.time_unit, view, block, 0);
     const BlockReceiptParts shared{.blob_price = blob_gas_price(view, block.block->header),
                                    .revert_reasons = format.revert_reasons != nullptr
                                                          ? format.revert_reasons->of(view, block)
@@ -194,13 +194,13 @@ void write_sync_progress(Writer& out, const SyncProgress& progress) {
 }
 
 void write_pooled(const types::RecoveredTransaction& tx, Writer& out) {
-    jsonrpc::write_transaction(out, tx.tx, tx.hash, tx.sender, nullptr);
+    eth_json::write_transaction(out, tx.tx, tx.hash, tx.sender, nullptr);
 }
 
 void write_as_pending(const chain::ExecutedBlock& block, size_t index, bool full, Writer& out) {
     if (full) {
-        jsonrpc::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
-                                   block.senders[index], nullptr);
+        eth_json::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
+                                    block.senders[index], nullptr);
     } else {
         out.data(block.tx_hashes[index]);
     }
@@ -217,8 +217,8 @@ std::string arrived_transaction(const Backend& backend, TimeUnit unit, const Has
     if (mined && *mined) {
         const auto& [block, index] = **mined;
         const auto place = mined_at(backend, unit, *view, *block, index);
-        jsonrpc::write_transaction(out, block->block->transactions[index], hash,
-                                   block->senders[index], &place);
+        eth_json::write_transaction(out, block->block->transactions[index], hash,
+                                    block->senders[index], &place);
     } else {
         out.null();
     }

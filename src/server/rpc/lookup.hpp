@@ -3,7 +3,7 @@
 #pragma once
 
 #include <common/jsonrpc/decode.hpp>
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <server/rpc/method.hpp>
 
 namespace otento::rpc {
@@ -68,9 +68,9 @@ struct StateAt {
 [[nodiscard]] Result<jsonrpc::BlockParam, Error> block_param(const Params& params, size_t index);
 
 /// Where transaction `index` of a block stands, for its JSON form.
-[[nodiscard]] jsonrpc::MinedAt mined_at(const Backend& backend, TimeUnit unit,
-                                        const chain::ChainView& view,
-                                        const chain::ExecutedBlock& block, size_t index);
+[[nodiscard]] eth_json::MinedAt mined_at(const Backend& backend, TimeUnit unit,
+                                         const chain::ChainView& view,
+                                         const chain::ExecutedBlock& block, size_t index);
 
 /// The block after the head as a view: no transactions, fees and time of now. Not sealed, no hash.
 [[nodiscard]] types::Block pending_block(const Context& context);

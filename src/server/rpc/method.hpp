@@ -69,7 +69,7 @@ struct Context {
 
     [[nodiscard]] bool expired() const { return clock.monotonic_ns() >= deadline_ns; }
     /// Returns a block's timestamp in the unit that the client has chosen.
-    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header) const {
+    [[nodiscard]] eth_json::BlockTime time_of(const types::Header& header) const {
         return backend.time_of(header, caller.time_unit);
     }
     /// Nobody waits for the answer any more. Costs a system call.

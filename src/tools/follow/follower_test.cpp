@@ -1,8 +1,8 @@
 // Following a source that is a table: a chain of our own served as GoQuorum would, with pauses and
 // lies.
 #include <common/base/hex.hpp>
-#include <common/jsonrpc/forms.hpp>
 #include <ledger/chain/testing/fixture.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <tools/follow/cutover.hpp>
 
 #include <gtest/gtest.h>
@@ -102,11 +102,11 @@ class ChainNode final : public client::Transport {
     std::string json(uint64_t number, bool full) const {
         const auto block = *view_->block(number);
         jsonrpc::Writer out;
-        jsonrpc::write_block(out, *block->block,
-                             {.hash = block->hash,
-                              .tx_hashes = block->tx_hashes,
-                              .senders = block->senders,
-                              .full = full});
+        eth_json::write_block(out, *block->block,
+                              {.hash = block->hash,
+                               .tx_hashes = block->tx_hashes,
+                               .senders = block->senders,
+                               .full = full});
         return out.take();
     }
 

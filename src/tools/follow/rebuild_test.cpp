@@ -1,7 +1,7 @@
 // Blocks from their JSON: of a GoQuorum chain, of every transaction type, and with faults.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <tools/follow/rebuild.hpp>
 
 #include <gtest/gtest.h>
@@ -51,11 +51,11 @@ std::string json_of(const Block& block) {
     }
     const std::vector<Address> senders(hashes.size());
     jsonrpc::Writer out;
-    jsonrpc::write_block(out, block,
-                         {.hash = types::header_hash(block.header),
-                          .tx_hashes = hashes,
-                          .senders = senders,
-                          .full = true});
+    eth_json::write_block(out, block,
+                          {.hash = types::header_hash(block.header),
+                           .tx_hashes = hashes,
+                           .senders = senders,
+                           .full = true});
     return out.take();
 }
 

@@ -1,6 +1,6 @@
 #include <server/rpc/dispatch/session_query.hpp>
 
-#include <common/jsonrpc/call.hpp>
+#include <ledger/eth_json/call.hpp>
 #include <server/rpc/errors.hpp>
 
 #include <fmt/core.h>
@@ -87,7 +87,7 @@ void add_parameter(std::vector<T>& out, const Result<T, Error>& parameter) {
 }
 
 Result<Address, Error> sender_parameter(const Params& params) {
-    TRY(const auto call, params.required(0, jsonrpc::decode_call));
+    TRY(const auto call, params.required(0, eth_json::decode_call));
     return call.from.value_or(Address{});
 }
 

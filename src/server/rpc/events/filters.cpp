@@ -49,7 +49,7 @@ Result<void, rlp::Error> read_terms(rlp::Reader& in, std::vector<FixedBytes<N>>&
 }
 
 Bytes encode_definition(const Filter& filter) {
-    const jsonrpc::LogFilter& logs = filter.logs;
+    const eth_json::LogFilter& logs = filter.logs;
     rlp::Writer out;
     out.begin_list().uint(static_cast<uint64_t>(filter.kind)).uint(uint64_t{filter.full});
     write_bound(out, logs.from);

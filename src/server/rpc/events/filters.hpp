@@ -3,8 +3,8 @@
 #pragma once
 
 #include <cluster/consistency/service.hpp>
-#include <common/jsonrpc/call.hpp>
 #include <common/jsonrpc/error.hpp>
+#include <ledger/eth_json/call.hpp>
 
 #include <optional>
 #include <string>
@@ -20,7 +20,7 @@ struct Filter {
         mined_transactions = 3,    ///< Follows the blocks, which have the same order on all nodes.
     };
     Kind kind = Kind::blocks;
-    jsonrpc::LogFilter logs = {};
+    eth_json::LogFilter logs = {};
     bool full = false;  ///< If true, report transactions as objects instead of hashes.
     /// The filter's cursor: the number of the first block that it has not reported yet. For pending
     /// transactions, it is a sequence number in the order of arrival in the pool.

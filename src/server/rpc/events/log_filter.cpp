@@ -12,8 +12,8 @@
 namespace otento::rpc {
 namespace {
 
+using eth_json::LogFilter;
 using jsonrpc::BlockParam;
-using jsonrpc::LogFilter;
 
 Error invalid_params(std::string message) {
     return {.code = jsonrpc::INVALID_PARAMS, .message = std::move(message)};
@@ -49,13 +49,13 @@ Result<void, Error> check_terms(const LogFilter& filter, size_t terms_max) {
 }
 
 void write_log_at(Writer& out, const LogBlock& block, const chain::LogAt& at) {
-    jsonrpc::write_log(out, at.log,
-                       {.block_hash = block.hash,
-                        .block_number = block.number,
-                        .block_timestamp = block.timestamp,
-                        .tx_hash = at.tx_hash,
-                        .tx_index = at.tx_index,
-                        .log_index = at.log_index});
+    eth_json::write_log(out, at.log,
+                        {.block_hash = block.hash,
+                         .block_number = block.number,
+                         .block_timestamp = block.timestamp,
+                         .tx_hash = at.tx_hash,
+                         .tx_index = at.tx_index,
+                         .log_index = at.log_index});
 }
 
 Result<BlockRange, Error> range_of(const Context& context, const LogFilter& filter) {

@@ -1,14 +1,14 @@
 // Finds the logs that match a client's filter in a range of blocks.
 #pragma once
 
-#include <common/jsonrpc/call.hpp>
+#include <ledger/eth_json/call.hpp>
 #include <server/rpc/method.hpp>
 
 namespace otento::rpc {
 
 /// Fails if the filter lists more than `terms_max` addresses, or more than `terms_max` topics at
 /// one position.
-[[nodiscard]] Result<void, Error> check_terms(const jsonrpc::LogFilter& filter, size_t terms_max);
+[[nodiscard]] Result<void, Error> check_terms(const eth_json::LogFilter& filter, size_t terms_max);
 /// The fields of a block that appear in the JSON of each of its logs.
 struct LogBlock {
     Hash hash;
@@ -23,16 +23,16 @@ struct BlockRange {
 };
 /// Resolves the filter's block hash or range. A missing bound defaults to the head block.
 [[nodiscard]] Result<BlockRange, Error> range_of(const Context& context,
-                                                 const jsonrpc::LogFilter& filter);
+                                                 const eth_json::LogFilter& filter);
 /// Writes the logs in `range` that match `filter` as a JSON array, but stops after the block in
 /// which the array has reached `bytes_max` bytes. Returns the number of the first block that it has
 /// not searched. The limits on the blocks and results of a log query do not apply.
 [[nodiscard]] Result<uint64_t, Error> write_logs_page(const Context& context,
-                                                      const jsonrpc::LogFilter& filter,
+                                                      const eth_json::LogFilter& filter,
                                                       BlockRange range, size_t bytes_max,
                                                       Writer& out);
 /// Makes the logs in `range` that match `filter` the streamed result of the current call.
-[[nodiscard]] Result<void, Error> stream_logs(Context& context, const jsonrpc::LogFilter& filter,
+[[nodiscard]] Result<void, Error> stream_logs(Context& context, const eth_json::LogFilter& filter,
                                               BlockRange range);
 
 }  // namespace otento::rpc

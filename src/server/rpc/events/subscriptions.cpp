@@ -1,6 +1,6 @@
 #include <server/rpc/events/subscriptions.hpp>
 
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <server/rpc/cluster_form.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/events/log_filter.hpp>
@@ -36,7 +36,7 @@ constexpr size_t CACHED_LOGS_BYTES_MAX = size_t{16} << 20;
 /// Approximate memory of one address or topic in a subscription's filter and its prepared query.
 constexpr size_t FILTER_TERM_BYTES = 80;
 
-size_t filter_bytes(const jsonrpc::LogFilter& filter) {
+size_t filter_bytes(const eth_json::LogFilter& filter) {
     size_t terms = filter.addresses.size();
     for (const auto& position : filter.topics) {
         terms += position.size();
@@ -48,7 +48,7 @@ size_t filter_bytes(const jsonrpc::LogFilter& filter) {
 /// subscribers.
 class BlockNotification {
   public:
-    BlockNotification(const chain::ExecutedBlock& block, const jsonrpc::BlockTime& time)
+    BlockNotification(const chain::ExecutedBlock& block, const eth_json::BlockTime& time)
         : block_(block), time_(time) {}
 
     [[nodiscard]] uint64_t number() const { return block_.block->header.number; }
@@ -58,7 +58,7 @@ class BlockNotification {
     [[nodiscard]] const std::string& header() {
         if (header_.empty()) {
             Writer out;
-            jsonrpc::write_header(out, block_.block->header, block_.hash, time_);
+            eth_json::write_header(out, block_.block->header, block_.hash, time_);
             header_ = out.take();
         }
         return header_;
@@ -80,7 +80,7 @@ class BlockNotification {
 
   private:
     const chain::ExecutedBlock& block_;
-    const jsonrpc::BlockTime time_;
+    const eth_json::BlockTime time_;
     std::string header_;
     std::unordered_map<uint64_t, std::string> logs_;  ///< By index in the block.
     size_t cached_bytes_ = 0;

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <common/base/inbox.hpp>
-#include <common/jsonrpc/call.hpp>
 #include <common/jsonrpc/error.hpp>
 #include <common/net/message_peer.hpp>
+#include <ledger/eth_json/call.hpp>
 #include <server/rpc/backend.hpp>
 #include <server/rpc/events/confirmations.hpp>
 
@@ -30,7 +30,7 @@ struct Interest {
     Topic topic = Topic::new_heads;
     /// The addresses and topics that a log must match to be sent to the subscriber. Only a `logs`
     /// subscription uses this filter.
-    jsonrpc::LogFilter filter = {};
+    eth_json::LogFilter filter = {};
     bool full = false;  ///< If true, send pending transactions as objects instead of hashes.
     TimeUnit time_unit = TimeUnit::node_default;
 };

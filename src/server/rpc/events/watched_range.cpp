@@ -2,7 +2,7 @@
 
 namespace otento::rpc {
 
-BlockRange watched_range(const jsonrpc::LogFilter& filter) noexcept {
+BlockRange watched_range(const eth_json::LogFilter& filter) noexcept {
     using Name = jsonrpc::BlockParam::Tag;
     const jsonrpc::BlockParam from = filter.from.value_or(jsonrpc::BlockParam{});
     const jsonrpc::BlockParam to = filter.to.value_or(jsonrpc::BlockParam{});
@@ -13,7 +13,7 @@ BlockRange watched_range(const jsonrpc::LogFilter& filter) noexcept {
     return out;
 }
 
-Result<void, Error> check_watched_range(const jsonrpc::LogFilter& filter) {
+Result<void, Error> check_watched_range(const eth_json::LogFilter& filter) {
     const BlockRange range = watched_range(filter);
     if (range.from > range.to) {
         return Err(Error{.code = jsonrpc::INVALID_PARAMS, .message = "invalid block range params"});

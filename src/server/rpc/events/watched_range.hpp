@@ -7,8 +7,8 @@ namespace otento::rpc {
 
 /// Returns the block numbers that the filter's `fromBlock` and `toBlock` allow. As in geth, they
 /// only narrow the future blocks: a `fromBlock` in the past does not replay old logs.
-[[nodiscard]] BlockRange watched_range(const jsonrpc::LogFilter& filter) noexcept;
+[[nodiscard]] BlockRange watched_range(const eth_json::LogFilter& filter) noexcept;
 /// Fails if the filter's range ends before it begins.
-[[nodiscard]] Result<void, Error> check_watched_range(const jsonrpc::LogFilter& filter);
+[[nodiscard]] Result<void, Error> check_watched_range(const eth_json::LogFilter& filter);
 
 }  // namespace otento::rpc

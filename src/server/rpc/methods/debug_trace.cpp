@@ -157,7 +157,7 @@ Answer debug_trace_block(Context& context, const Params& params, Writer& out) {
 }
 
 Answer debug_trace_call(Context& context, const Params& params, Writer& out) {
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     TRY(const auto param, params.required(1, jsonrpc::decode_block));
     TRY(const auto config, call_trace_config(params, 2));
     if (param.tag == BlockParam::Tag::pending) {

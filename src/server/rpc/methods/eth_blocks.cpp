@@ -11,7 +11,7 @@ using Answer = Result<void, Error>;
 using jsonrpc::BlockParam;
 
 void write_executed(Context& context, const chain::ExecutedBlock& block, bool full, Writer& out) {
-    jsonrpc::write_block(
+    eth_json::write_block(
         out, *block.block,
         {.hash = block.hash,
          .tx_hashes = block.tx_hashes,
@@ -36,13 +36,13 @@ void write_pending(const Context& context, bool full, Writer& out) {
         encoded.emplace_back(*tx->encoded);
     }
     block.header.transactions_root = execution::transactions_root(encoded);
-    jsonrpc::write_block(out, block,
-                         {.tx_hashes = hashes,
-                          .senders = senders,
-                          .encoded_size = types::encode_block(block, encoded).size(),
-                          .time = context.time_of(block.header),
-                          .full = full,
-                          .pending = true});
+    eth_json::write_block(out, block,
+                          {.tx_hashes = hashes,
+                           .senders = senders,
+                           .encoded_size = types::encode_block(block, encoded).size(),
+                           .time = context.time_of(block.header),
+                           .full = full,
+                           .pending = true});
 }
 
 Answer eth_get_block_by_number(Context& context, const Params& params, Writer& out) {
@@ -85,7 +85,7 @@ Answer write_header_of(Context& context, const BlockParam& param, Writer& out) {
     TRY(const auto header, available(context.view->header(*number)));
     TRY(const auto hash, available(context.view->hash_of(*number)));
     ASSERT(header && hash);  // The number is that of a block.
-    jsonrpc::write_header(out, *header, *hash, context.time_of(*header));
+    eth_json::write_header(out, *header, *hash, context.time_of(*header));
     return {};
 }
 
@@ -158,10 +158,10 @@ void write_ommer(Context& context, const BlockPtr& block, uint64_t index, Writer
                              .transactions = {},
                              .ommers = {},
                              .withdrawals = std::nullopt};
-    jsonrpc::write_block(out, ommer,
-                         {.hash = types::header_hash(ommer.header),
-                          .encoded_size = types::encode_block(ommer).size(),
-                          .time = context.time_of(ommer.header)});
+    eth_json::write_block(out, ommer,
+                          {.hash = types::header_hash(ommer.header),
+                           .encoded_size = types::encode_block(ommer).size(),
+                           .time = context.time_of(ommer.header)});
 }
 
 Answer eth_get_uncle_by_block_number_and_index(Context& context, const Params& params,

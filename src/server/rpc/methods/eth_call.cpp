@@ -23,7 +23,7 @@ Result<execution::TxResult, Error> run(const CallScene& scene,
 }
 
 Answer eth_call(Context& context, const Params& params, Writer& out) {
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     TRY(const auto scene, make_scene(context, params));
     const uint64_t gas = call_gas(context, call.gas);
     TRY(auto request, make_request(std::move(call), *scene));
@@ -42,7 +42,7 @@ Answer eth_call(Context& context, const Params& params, Writer& out) {
 }
 
 Answer eth_estimate_gas(Context& context, const Params& params, Writer& out) {
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     // Clients estimate before they send, and the head's number and time can be far from those of
     // the block that will have the transaction.
     TRY(const auto scene, make_scene(context, params, jsonrpc::BlockParam::Tag::pending));
@@ -81,7 +81,7 @@ Result<std::set<Address>, Error> warm_anyway(const execution::CallRequest& reque
 /// gas, and gas may change the path.
 Answer eth_create_access_list(Context& context, const Params& params, Writer& out) {
     constexpr int RUNS_MAX = 8;
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     TRY(const auto scene, make_scene(context, params));
     const uint64_t gas = call_gas(context, call.gas);
     TRY(auto request, make_request(std::move(call), *scene));
@@ -101,7 +101,7 @@ Answer eth_create_access_list(Context& context, const Params& params, Writer& ou
     }
     out.begin_object();
     out.key("accessList");
-    jsonrpc::write_access_list(out, request.tx.access_list);
+    eth_json::write_access_list(out, request.tx.access_list);
     if (result.status != evm::Status::success) {
         out.key("error").string(describe_failure(*scene, request, result.status));
     }

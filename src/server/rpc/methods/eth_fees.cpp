@@ -118,7 +118,7 @@ void write_rewards(const chain::ChainView& view, const chain::ExecutedBlock& blo
     const bool free_gas = view.config().free_gas_at(header.number);
     std::vector<Share> shares;
     for (size_t i = 0; i < block.receipts.size(); ++i) {
-        const auto price = jsonrpc::effective_gas_price(
+        const auto price = eth_json::effective_gas_price(
             block.block->transactions[i], {.base_fee = base_fee, .free_gas = free_gas});
         shares.push_back({price - std::min(price, base_fee), block.receipts[i].gas_used});
     }

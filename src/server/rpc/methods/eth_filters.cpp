@@ -25,8 +25,8 @@ void install(Context& context, const Filter& filter, Reply reply) {
     });
 }
 
-Result<jsonrpc::LogFilter, Error> log_filter_param(const Context& context, const Params& params) {
-    TRY(auto filter, params.required(0, jsonrpc::decode_log_filter));
+Result<eth_json::LogFilter, Error> log_filter_param(const Context& context, const Params& params) {
+    TRY(auto filter, params.required(0, eth_json::decode_log_filter));
     TRY_VOID(check_terms(filter, context.options.log_terms_max));
     TRY_VOID(check_watched_range(filter));
     return filter;

@@ -5,7 +5,7 @@ namespace otento::rpc {
 namespace {
 
 Result<void, Error> eth_get_logs(Context& context, const Params& params, Writer& /*out*/) {
-    TRY(const auto filter, params.required(0, jsonrpc::decode_log_filter));
+    TRY(const auto filter, params.required(0, eth_json::decode_log_filter));
     TRY_VOID(check_terms(filter, context.options.log_terms_max));
     TRY(const auto range, range_of(context, filter));
     return stream_logs(context, filter, range);

@@ -2,7 +2,7 @@
 // eth_signTransaction, eth_sendTransaction, eth_resend, eth_pendingTransactions; and
 // eth_fillTransaction, for keys that are elsewhere.
 #include <common/base/rlp.hpp>
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/lookup.hpp>
@@ -73,7 +73,7 @@ Answer eth_pending_transactions(Context& context, const Params&, Writer& out) {
 
 /// The transaction in the pool that a client describes by sender, nonce and what it does.
 Result<types::Transaction, Error> find_described(const Context& context,
-                                                 const jsonrpc::CallObject& call) {
+                                                 const eth_json::CallObject& call) {
     if (!call.nonce) {
         return Err(server_error("missing transaction nonce in transaction spec"));
     }

@@ -31,13 +31,13 @@ void write_call(const SimulatedBlock& block, size_t index, uint64_t timestamp, u
     out.member("returnData", success ? BytesView{call.output} : BytesView{});
     out.key("logs").begin_array();
     for (const auto& log : call.logs) {
-        jsonrpc::write_log(out, log,
-                           {.block_hash = block.hash,
-                            .block_number = block.block.header.number,
-                            .block_timestamp = timestamp,
-                            .tx_hash = block.tx_hashes[index],
-                            .tx_index = index,
-                            .log_index = first_log++});
+        eth_json::write_log(out, log,
+                            {.block_hash = block.hash,
+                             .block_number = block.block.header.number,
+                             .block_timestamp = timestamp,
+                             .tx_hash = block.tx_hashes[index],
+                             .tx_index = index,
+                             .log_index = first_log++});
     }
     out.end_array();
     out.member("gasUsed", call.gas_used);
@@ -58,16 +58,16 @@ void write_call(const SimulatedBlock& block, size_t index, uint64_t timestamp, u
 
 void write_block(const Context& context, const SimulatedBlock& block, bool full, Writer& out) {
     const types::Header& header = block.block.header;
-    const jsonrpc::BlockTime time = context.time_of(header);
+    const eth_json::BlockTime time = context.time_of(header);
     out.begin_object();
-    jsonrpc::write_block_members(out, block.block,
-                                 {.hash = block.hash,
-                                  .tx_hashes = block.tx_hashes,
-                                  .senders = block.senders,
-                                  .encoded_size = types::encode_block(block.block).size(),
-                                  .time = time,
-                                  .full = full,
-                                  .free_gas = context.view->config().free_gas_at(header.number)});
+    eth_json::write_block_members(out, block.block,
+                                  {.hash = block.hash,
+                                   .tx_hashes = block.tx_hashes,
+                                   .senders = block.senders,
+                                   .encoded_size = types::encode_block(block.block).size(),
+                                   .time = time,
+                                   .full = full,
+                                   .free_gas = context.view->config().free_gas_at(header.number)});
     out.key("calls").begin_array();
     uint64_t first_log = 0;
     for (size_t i = 0; i < block.calls.size(); ++i) {
@@ -79,7 +79,7 @@ void write_block(const Context& context, const SimulatedBlock& block, bool full,
 }
 
 Result<void, Error> eth_simulate_v1(Context& context, const Params& params, Writer& out) {
-    TRY(const auto wanted, params.required(0, jsonrpc::decode_simulation));
+    TRY(const auto wanted, params.required(0, eth_json::decode_simulation));
     TRY(const auto base, block_param(params, 1));
     TRY(const auto blocks, simulate(context, wanted, base));
     out.begin_array();

@@ -22,9 +22,9 @@ Result<Interest, Error> interest_of(const Context& context, const Params& params
         return Interest{.topic = Topic::new_heads};
     }
     if (name == "logs") {
-        TRY(auto filter, params.optional(1, jsonrpc::decode_log_filter));
+        TRY(auto filter, params.optional(1, eth_json::decode_log_filter));
         Interest out{.topic = Topic::logs,
-                     .filter = std::move(filter).value_or(jsonrpc::LogFilter{})};
+                     .filter = std::move(filter).value_or(eth_json::LogFilter{})};
         TRY_VOID(check_terms(out.filter, context.options.log_terms_max));
         TRY_VOID(check_watched_range(out.filter));
         return out;

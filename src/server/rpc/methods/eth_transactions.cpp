@@ -12,8 +12,8 @@ void write_mined(const Context& context, const chain::ExecutedBlock& block, size
                  Writer& out) {
     const auto mined =
         mined_at(context.backend, context.caller.time_unit, *context.view, block, index);
-    jsonrpc::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
-                               block.senders[index], &mined);
+    eth_json::write_transaction(out, block.block->transactions[index], block.tx_hashes[index],
+                                block.senders[index], &mined);
 }
 
 Answer eth_get_transaction_by_hash(Context& context, const Params& params, Writer& out) {

@@ -197,7 +197,7 @@ Result<Bytes, Error> call_data(const Change& change, const Params& params,
 /// Returns the JSON parameters for eth_sendTransaction, using the gas, gas price and nonce that the
 /// client supplied, if any.
 std::string describe(const Address& from, const Address& to, const Bytes& data,
-                     const jsonrpc::CallObject& tx_options) {
+                     const eth_json::CallObject& tx_options) {
     Writer out;
     out.begin_array().begin_object();
     out.member("from", from);
@@ -216,7 +216,7 @@ std::string describe(const Address& from, const Address& to, const Bytes& data,
 /// Executes the transaction as a dry run, so that a transaction that the contracts would reject is
 /// never sent.
 Result<void, Error> dry_run(const Context& context, const Params& params) {
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     TRY(const auto scene, make_scene(context, jsonrpc::BlockParam{}));
     const uint64_t gas = call_gas(context, call.gas);
     TRY(auto request, make_request(std::move(call), *scene));
@@ -286,7 +286,7 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
     const auto contracts = permission_rules(context);
     const auto model = contracts ? (*contracts)->model : PermissionRules::Model::v2;
     TRY(const Bytes data, call_data(change, params, model));
-    TRY(const auto given, params.optional(change.kinds.size(), jsonrpc::decode_call));
+    TRY(const auto given, params.optional(change.kinds.size(), eth_json::decode_call));
     TRY(const PermissionRules* rules, contracts);
     if (change.needs_known_account) {
         TRY(const auto account, params.required(0, jsonrpc::decode_address));
@@ -297,7 +297,7 @@ Result<jsonrpc::Document, Error> prepare(const Context& context, const Change& c
             return Err(server_error("Account does not exists"));
         }
     }
-    const auto tx_options = given.value_or(jsonrpc::CallObject{});
+    const auto tx_options = given.value_or(eth_json::CallObject{});
     TRY(const auto senders, senders_of(context, tx_options.from));
     std::optional<Error> rejection;
     for (const Address& from : senders) {

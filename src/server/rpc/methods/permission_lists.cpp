@@ -168,7 +168,7 @@ Answer get_org_details(Context& context, const Params& params, Writer& out) {
 }
 
 Answer transaction_allowed(Context& context, const Params& params, Writer& out) {
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     TRY_VOID(permission_rules(context));
     types::Transaction tx;
     tx.to = call.to;

@@ -1,7 +1,7 @@
 // Implements the txpool_* methods, which show this node's transaction pool in geth's format.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/dispatch/result_stream.hpp>
 #include <server/rpc/errors.hpp>

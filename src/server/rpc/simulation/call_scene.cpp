@@ -10,14 +10,14 @@
 
 namespace otento::rpc {
 
-using jsonrpc::CallObject;
+using eth_json::CallObject;
 using types::TxType;
 
 namespace {
 
 /// The header that the message sees.
 Result<types::Header, Error> overridden(types::Header header,
-                                        const jsonrpc::BlockOverride& change) {
+                                        const eth_json::BlockOverride& change) {
     if (change.beacon_root || change.withdrawals) {
         return Err(
             server_error(fmt::format("block override \"{}\" is not supported for this method",
@@ -82,8 +82,8 @@ TxType type_of(const CallObject& call) {
 
 Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context,
                                                      const jsonrpc::BlockParam& param,
-                                                     const jsonrpc::StateOverride& overrides,
-                                                     const jsonrpc::BlockOverride& block) {
+                                                     const eth_json::StateOverride& overrides,
+                                                     const eth_json::BlockOverride& block) {
     TRY(auto at, find_state(*context.view, param));
     auto scene = std::make_unique<CallScene>(std::move(at));
     std::optional<types::Header> header;
@@ -116,11 +116,11 @@ Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context,
 Result<std::unique_ptr<CallScene>, Error> make_scene(const Context& context, const Params& params,
                                                      jsonrpc::BlockParam::Tag fallback) {
     TRY(const auto param, params.optional(1, jsonrpc::decode_block));
-    TRY(const auto overrides, params.optional(2, jsonrpc::decode_state_override));
-    TRY(const auto block, params.optional(3, jsonrpc::decode_block_override));
+    TRY(const auto overrides, params.optional(2, eth_json::decode_state_override));
+    TRY(const auto block, params.optional(3, eth_json::decode_block_override));
     return make_scene(context, param.value_or(jsonrpc::BlockParam{.tag = fallback}),
-                      overrides.value_or(jsonrpc::StateOverride{}),
-                      block.value_or(jsonrpc::BlockOverride{}));
+                      overrides.value_or(eth_json::StateOverride{}),
+                      block.value_or(eth_json::BlockOverride{}));
 }
 
 Result<execution::CallRequest, Error> make_request(CallObject call, const execution::Rules& rules) {

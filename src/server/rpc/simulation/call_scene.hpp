@@ -1,8 +1,8 @@
 // What eth_call and its kin share: the block and state a message runs in, and the message itself.
 #pragma once
 
-#include <common/jsonrpc/call.hpp>
 #include <ledger/chain/chain.hpp>
+#include <ledger/eth_json/call.hpp>
 #include <ledger/execution/call.hpp>
 #include <ledger/state/overlay_view.hpp>
 #include <server/rpc/errors.hpp>
@@ -42,7 +42,7 @@ struct CallScene {
 
 [[nodiscard]] Result<std::unique_ptr<CallScene>, Error> make_scene(
     const Context& context, const jsonrpc::BlockParam& param,
-    const jsonrpc::StateOverride& overrides = {}, const jsonrpc::BlockOverride& block = {});
+    const eth_json::StateOverride& overrides = {}, const eth_json::BlockOverride& block = {});
 
 /// From parameters 1 to 3: block, state override, block override.
 /// @param fallback  The block to use if the parameters name none.
@@ -51,9 +51,9 @@ struct CallScene {
     jsonrpc::BlockParam::Tag fallback = jsonrpc::BlockParam::Tag::latest);
 
 /// The message a call object describes, without a gas limit; contradictions are errors.
-[[nodiscard]] Result<execution::CallRequest, Error> make_request(jsonrpc::CallObject call,
+[[nodiscard]] Result<execution::CallRequest, Error> make_request(eth_json::CallObject call,
                                                                  const execution::Rules& rules);
-[[nodiscard]] inline Result<execution::CallRequest, Error> make_request(jsonrpc::CallObject call,
+[[nodiscard]] inline Result<execution::CallRequest, Error> make_request(eth_json::CallObject call,
                                                                         const CallScene& scene) {
     return make_request(std::move(call), scene.rules);
 }

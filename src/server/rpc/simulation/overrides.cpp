@@ -19,7 +19,7 @@ void write_slots(state::State& state, const Address& address, const std::map<Has
 
 }  // namespace
 
-Result<evm::MovedPrecompiles, Error> moved_precompiles(const jsonrpc::StateOverride& overrides,
+Result<evm::MovedPrecompiles, Error> moved_precompiles(const eth_json::StateOverride& overrides,
                                                        evm::Fork fork) {
     evm::MovedPrecompiles out;
     for (const auto& [address, change] : overrides) {
@@ -56,7 +56,7 @@ Result<evm::MovedPrecompiles, Error> moved_precompiles(const jsonrpc::StateOverr
     return out;
 }
 
-void apply_overrides(const jsonrpc::StateOverride& overrides, state::State& state) {
+void apply_overrides(const eth_json::StateOverride& overrides, state::State& state) {
     state.begin_transaction();
     for (const auto& [address, change] : overrides) {
         if (change.nonce) {

@@ -10,8 +10,8 @@
 namespace otento::rpc {
 namespace {
 
+using eth_json::Simulation;
 using execution::TxError;
-using jsonrpc::Simulation;
 using types::TxType;
 
 constexpr uint64_t BLOCK_SECONDS = 12;  // Default interval between simulated blocks.
@@ -160,7 +160,7 @@ class Simulator final : private execution::BlockHashes {
     /// Returns the header of a block to simulate, filled in with the fields that are known before
     /// execution.
     [[nodiscard]] types::Header header_of(const Plan& plan) const {
-        const jsonrpc::BlockOverride& change = plan.wanted.block;
+        const eth_json::BlockOverride& change = plan.wanted.block;
         types::Header out =
             chain::prepare_header(config_, parent_, parent_hash_, {.timestamp = plan.timestamp});
         const auto rules = execution::rules_at(config_, out.number, out.timestamp);
@@ -216,7 +216,7 @@ class Simulator final : private execution::BlockHashes {
         return out;
     }
 
-    Result<void, Error> run_call(const jsonrpc::CallObject& call,
+    Result<void, Error> run_call(const eth_json::CallObject& call,
                                  execution::BlockExecutor& executor, const execution::Rules& rules,
                                  const execution::BlockContext& block, SimulatedBlock& out) {
         if (context_.expired()) {

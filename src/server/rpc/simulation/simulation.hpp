@@ -2,7 +2,7 @@
 // the state left by the previous one, and stores nothing.
 #pragma once
 
-#include <common/jsonrpc/call.hpp>
+#include <ledger/eth_json/call.hpp>
 #include <ledger/execution/execute_transaction.hpp>
 #include <server/rpc/lookup.hpp>
 
@@ -28,8 +28,7 @@ struct SimulatedBlock {
 
 /// Executes the requested blocks on top of `base` and returns them. Gaps between the requested
 /// block numbers are filled with empty blocks, which are returned too.
-[[nodiscard]] Result<std::vector<SimulatedBlock>, Error> simulate(const Context& context,
-                                                                  const jsonrpc::Simulation& wanted,
-                                                                  const jsonrpc::BlockParam& base);
+[[nodiscard]] Result<std::vector<SimulatedBlock>, Error> simulate(
+    const Context& context, const eth_json::Simulation& wanted, const jsonrpc::BlockParam& base);
 
 }  // namespace otento::rpc

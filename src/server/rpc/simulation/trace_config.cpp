@@ -128,11 +128,11 @@ Result<CallTraceConfig, Error> call_trace_config(const Params& params, size_t in
     CallTraceConfig out;
     TRY(out.trace, read(config, index));
     if (config) {
-        TRY(auto state, member(*config, index, "stateOverrides", jsonrpc::decode_state_override));
-        TRY(auto block, member(*config, index, "blockOverrides", jsonrpc::decode_block_override));
+        TRY(auto state, member(*config, index, "stateOverrides", eth_json::decode_state_override));
+        TRY(auto block, member(*config, index, "blockOverrides", eth_json::decode_block_override));
         TRY(out.tx_index, member(*config, index, "txIndex", jsonrpc::decode_quantity64));
-        out.block = std::move(block).value_or(jsonrpc::BlockOverride{});
-        out.state = std::move(state).value_or(jsonrpc::StateOverride{});
+        out.block = std::move(block).value_or(eth_json::BlockOverride{});
+        out.state = std::move(state).value_or(eth_json::StateOverride{});
     }
     return out;
 }

@@ -1,7 +1,7 @@
 // Parses the last parameter of the debug_trace* methods: the tracer, its options and its timeout.
 #pragma once
 
-#include <common/jsonrpc/call.hpp>
+#include <ledger/eth_json/call.hpp>
 #include <ledger/tracing/tracers.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/method.hpp>
@@ -16,8 +16,8 @@ struct TraceConfig {
 /// The trace configuration of debug_traceCall, which also allows state and block overrides.
 struct CallTraceConfig {
     TraceConfig trace;
-    jsonrpc::StateOverride state;
-    jsonrpc::BlockOverride block;
+    eth_json::StateOverride state;
+    eth_json::BlockOverride block;
     /// Index of a transaction in the block. If it is set, the traced call runs on the state before
     /// that transaction instead of the state after the block.
     std::optional<uint64_t> tx_index;

@@ -8,7 +8,7 @@
 namespace otento::rpc {
 namespace {
 
-using jsonrpc::CallObject;
+using eth_json::CallObject;
 
 jsonrpc::BlockParam pending() {
     return {.tag = jsonrpc::BlockParam::Tag::pending};
@@ -62,7 +62,7 @@ Result<types::Transaction, Error> to_transaction(const Context& context, const C
 }  // namespace
 
 Result<CallObject, Error> transaction_param(const Params& params) {
-    TRY(auto call, params.required(0, jsonrpc::decode_call));
+    TRY(auto call, params.required(0, eth_json::decode_call));
     for (const auto* field : {"privateFor", "privateFrom"}) {
         const auto value = jsonrpc::find_field(*params.at(0), field);
         if (value && !value->is_null()) {

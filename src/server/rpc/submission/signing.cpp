@@ -1,7 +1,7 @@
 #include <server/rpc/submission/signing.hpp>
 
 #include <common/crypto/keccak.hpp>
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 #include <server/rpc/cluster_pool.hpp>
 #include <server/rpc/errors.hpp>
 #include <server/rpc/submission/fill.hpp>
@@ -85,7 +85,7 @@ void write_prepared(const types::Transaction& tx, const Bytes& encoded, const Ad
     out.begin_object();
     out.member("raw", encoded);
     out.key("tx");
-    jsonrpc::write_transaction(out, tx, crypto::keccak256(encoded), from, nullptr);
+    eth_json::write_transaction(out, tx, crypto::keccak256(encoded), from, nullptr);
     out.end_object();
 }
 

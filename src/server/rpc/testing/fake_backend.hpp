@@ -141,7 +141,8 @@ class FakeBackend final : public Backend {
 
     [[nodiscard]] Readiness readiness() const override { return ready; }
     [[nodiscard]] std::string metrics() const override { return "otento_up 1\n"; }
-    [[nodiscard]] jsonrpc::BlockTime time_of(const types::Header& header, TimeUnit) const override {
+    [[nodiscard]] eth_json::BlockTime time_of(const types::Header& header,
+                                              TimeUnit) const override {
         return {.timestamp = header.timestamp, .nanos = nanos};
     }
 

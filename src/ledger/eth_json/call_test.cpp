@@ -1,13 +1,13 @@
-#include <common/jsonrpc/call.hpp>
+#include <ledger/eth_json/call.hpp>
 
 #include <gtest/gtest.h>
 
-namespace otento::jsonrpc {
+namespace otento::eth_json {
 namespace {
 
 template <typename T>
 Result<T, Cause> decode(const std::string& json, Result<T, Cause> (*decoder)(Value)) {
-    const auto document = parse(json);
+    const auto document = jsonrpc::parse(json);
     EXPECT_TRUE(document) << json;
     return decoder(document->root());
 }
@@ -109,4 +109,4 @@ TEST(LogFilters, refuses_both_styles_and_too_many_positions) {
 }
 
 }  // namespace
-}  // namespace otento::jsonrpc
+}  // namespace otento::eth_json

@@ -8,7 +8,10 @@
 #include <map>
 #include <vector>
 
-namespace otento::jsonrpc {
+namespace otento::eth_json {
+
+using jsonrpc::Cause;
+using jsonrpc::Value;
 
 /// A transaction as clients describe it; every field may be missing. Unknown fields are ignored.
 struct CallObject {
@@ -75,8 +78,8 @@ struct Simulation {
 
 /// Filter of eth_getLogs. A block hash excludes a range.
 struct LogFilter {
-    std::optional<BlockParam> from;
-    std::optional<BlockParam> to;
+    std::optional<jsonrpc::BlockParam> from;
+    std::optional<jsonrpc::BlockParam> to;
     std::optional<Hash> block_hash;
     std::vector<Address> addresses;         ///< Any of them; empty: all.
     std::vector<std::vector<Hash>> topics;  ///< By position, any of each; empty: all.
@@ -84,4 +87,4 @@ struct LogFilter {
 inline constexpr size_t LOG_TOPICS_MAX = 4;
 [[nodiscard]] Result<LogFilter, Cause> decode_log_filter(Value value);
 
-}  // namespace otento::jsonrpc
+}  // namespace otento::eth_json

@@ -1,6 +1,9 @@
-#include <common/jsonrpc/call.hpp>
+#include <ledger/eth_json/call.hpp>
 
-namespace otento::jsonrpc {
+namespace otento::eth_json {
+
+using namespace jsonrpc;  // The decoders of scalars.
+
 namespace {
 
 /// Stores member `key` if it is there and not null.
@@ -286,4 +289,4 @@ Result<LogFilter, Cause> decode_log_filter(Value value) {
     return out;
 }
 
-}  // namespace otento::jsonrpc
+}  // namespace otento::eth_json

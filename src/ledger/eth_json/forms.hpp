@@ -7,7 +7,9 @@
 
 #include <span>
 
-namespace otento::jsonrpc {
+namespace otento::eth_json {
+
+using jsonrpc::Writer;
 
 /// When a block was made, as answers show it.
 struct BlockTime {
@@ -81,4 +83,4 @@ void write_header(Writer& out, const types::Header& header, const Hash& hash,
 
 void write_access_list(Writer& out, const types::AccessList& list);
 
-}  // namespace otento::jsonrpc
+}  // namespace otento::eth_json

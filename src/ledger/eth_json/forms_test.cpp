@@ -1,12 +1,12 @@
 #include <common/base/hex.hpp>
-#include <common/jsonrpc/forms.hpp>
 #include <common/jsonrpc/json.hpp>
+#include <ledger/eth_json/forms.hpp>
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-namespace otento::jsonrpc {
+namespace otento::eth_json {
 namespace {
 
 using namespace literals;
@@ -14,7 +14,7 @@ using types::Transaction;
 using types::TxType;
 
 std::set<std::string> keys_of(std::string_view json) {
-    const auto document = parse(std::string(json));
+    const auto document = jsonrpc::parse(std::string(json));
     EXPECT_TRUE(document) << json;
     std::set<std::string> out;
     const auto last = document->root().end();
@@ -25,7 +25,7 @@ std::set<std::string> keys_of(std::string_view json) {
 }
 
 std::string member(std::string_view json, std::string_view key) {
-    const auto document = parse(std::string(json));
+    const auto document = jsonrpc::parse(std::string(json));
     EXPECT_TRUE(document) << json;
     const auto value = document->root().find(key);
     return value ? std::string(value->text()) : "absent";
@@ -188,4 +188,4 @@ TEST(Forms, blocks_list_hashes_or_objects) {
 }
 
 }  // namespace
-}  // namespace otento::jsonrpc
+}  // namespace otento::eth_json

@@ -1,8 +1,8 @@
-#include <common/jsonrpc/forms.hpp>
+#include <ledger/eth_json/forms.hpp>
 
 #include <algorithm>
 
-namespace otento::jsonrpc {
+namespace otento::eth_json {
 namespace {
 
 using types::TxType;
@@ -295,4 +295,4 @@ void write_header(Writer& out, const types::Header& header, const Hash& hash,
     out.end_object();
 }
 
-}  // namespace otento::jsonrpc
+}  // namespace otento::eth_json
