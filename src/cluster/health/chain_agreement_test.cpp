@@ -1,7 +1,7 @@
 #include <cluster/health/chain_agreement.hpp>
 
+#include <ledger/chain/chain_rules.hpp>
 #include <ledger/chain/testing/fixture.hpp>
-#include <server/datadir/chain_rules.hpp>
 
 #include <gtest/gtest.h>
 
@@ -30,7 +30,7 @@ class ChainAgreementTest : public ::testing::Test {
         return agreement.current();
     }
 
-    const Hash rules = datadir::rules_digest(chain::testing::genesis().config);
+    const Hash rules = chain::rules_digest(chain::testing::genesis().config);
     ordering::Status own;
     p2p::News same;
     p2p::News forked;
@@ -74,7 +74,7 @@ TEST_F(ChainAgreementTest, other_rules_are_reported_and_outvote_the_node_only_as
     types::ChainConfig config = chain::testing::genesis().config;
     config.forks.osaka_time = 2'000'000'000;
     p2p::News scheduled = same;
-    scheduled.rules = datadir::rules_digest(config);
+    scheduled.rules = chain::rules_digest(config);
     EXPECT_NE(after(same, scheduled).rules.find("member 3"), std::string::npos);
     EXPECT_FALSE(after(same, scheduled).outvoted_on_rules);
     EXPECT_TRUE(after(scheduled, scheduled).outvoted_on_rules);

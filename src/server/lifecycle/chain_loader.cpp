@@ -7,10 +7,10 @@
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <common/disk/durable_file.hpp>
+#include <ledger/chain/chain_rules.hpp>
 #include <ledger/chain/rule_change.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
-#include <server/datadir/chain_rules.hpp>
 
 #include <fmt/core.h>
 
@@ -117,7 +117,7 @@ Result<void, std::string> ChainLoader::update_stored_genesis() {
     const chain::GenesisDocument& genesis = loaded.genesis;
     if (auto stored = config::load_genesis_outline(datadir.genesis(), true)) {
         TRY_VOID(datadir::add_permission_config(stored->config, options, datadir));
-        if (datadir::rules_digest(stored->config) == loaded.rules) {
+        if (chain::rules_digest(stored->config) == loaded.rules) {
             return {};
         }
         const std::string problem = datadir::genesis_change_problem(stored->config, *loaded.chain);
@@ -198,7 +198,7 @@ Result<void, datadir::StartError> load_chain(const config::NodeOptions& options,
                                              health::ChainHealth& health, LoadedChain& out) {
     ChainLoader loader{options, datadir, disk, health, out};
     TRY_VOID(loader.open());
-    out.rules = datadir::rules_digest(out.chain->genesis_config());
+    out.rules = chain::rules_digest(out.chain->genesis_config());
     TRY_VOID(loader.update_stored_genesis());
     TRY_VOID(loader.check_against_log());
     logger::info("start", "3 storage: {}", datadir.chain());

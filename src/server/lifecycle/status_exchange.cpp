@@ -1,8 +1,8 @@
 #include <server/lifecycle/status_exchange.hpp>
 
 #include <common/base/logger.hpp>
+#include <ledger/chain/chain_rules.hpp>
 #include <server/backend/error_codes.hpp>
-#include <server/datadir/chain_rules.hpp>
 
 #include <fmt/core.h>
 
@@ -32,7 +32,7 @@ p2p::News StatusExchange::own_status() {
         .applied_index = view->applied_index(),
         .halted = parts_.ledger.status()->state == consensus::LedgerState::halted,
         .rules = view->config().rule_changes.empty() ? parts_.rules
-                                                     : datadir::rules_digest(view->config()),
+                                                     : chain::rules_digest(view->config()),
         .receipt_block = activity.receipt_block,
         .receipt_age_ms = activity.receipt_age_ms,
         .poll_age_ms = activity.poll_age_ms,

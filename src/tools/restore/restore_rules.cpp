@@ -1,9 +1,9 @@
 #include <tools/restore/restore_rules.hpp>
 
 #include <common/base/logger.hpp>
+#include <ledger/chain/chain_rules.hpp>
 #include <ledger/config/genesis.hpp>
 #include <ledger/config/genesis_outline.hpp>
-#include <server/datadir/chain_rules.hpp>
 #include <tools/archive/damage.hpp>
 #include <tools/archive/rules_file.hpp>
 #include <tools/archiver/genesis_document.hpp>
@@ -28,7 +28,7 @@ bool has_rules(std::string_view document, const types::ChainConfig& config) {
         other.code_size_max = config.code_size_max;
         other.code_size_steps = config.code_size_steps;
     }
-    return datadir::rules_digest(other) == datadir::rules_digest(config);
+    return chain::rules_digest(other) == chain::rules_digest(config);
 }
 
 }  // namespace

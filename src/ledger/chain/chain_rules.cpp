@@ -1,9 +1,9 @@
-#include <server/datadir/chain_rules.hpp>
+#include <ledger/chain/chain_rules.hpp>
 
 #include <common/base/rlp.hpp>
 #include <common/crypto/keccak.hpp>
 
-namespace otento::datadir {
+namespace otento::chain {
 namespace {
 
 void write_optional(rlp::Writer& out, const std::optional<uint64_t>& value) {
@@ -65,4 +65,4 @@ Hash rules_digest(const types::ChainConfig& config) {
     return crypto::keccak256(out.end_list().take());
 }
 
-}  // namespace otento::datadir
+}  // namespace otento::chain

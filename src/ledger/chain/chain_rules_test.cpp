@@ -1,10 +1,10 @@
-#include <server/datadir/chain_rules.hpp>
+#include <ledger/chain/chain_rules.hpp>
 
 #include <ledger/chain/testing/fixture.hpp>
 
 #include <gtest/gtest.h>
 
-namespace otento::datadir {
+namespace otento::chain {
 namespace {
 
 TEST(RulesDigest, ignores_settings_that_do_not_decide_validity) {
@@ -18,4 +18,4 @@ TEST(RulesDigest, ignores_settings_that_do_not_decide_validity) {
 }
 
 }  // namespace
-}  // namespace otento::datadir
+}  // namespace otento::chain
