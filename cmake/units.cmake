@@ -78,6 +78,7 @@ function(otento_unit name)
 endfunction()
 
 # A shared unit can see the headers of all its modules, so this step rejects the includes that a module's own include root would.
+# It also rejects an include of a higher group.
 add_custom_target(check_includes COMMENT "Checking the includes between modules" VERBATIM
   COMMAND ${NODE_PROGRAM} ${CMAKE_SOURCE_DIR}/scripts/lib/check-includes.mjs ${CMAKE_SOURCE_DIR}/src ${CMAKE_BINARY_DIR}/include)
 
