@@ -85,8 +85,30 @@ using Reply = std::function<void(Outcome)>;
 /// Answers once, now or later, from any thread. Context and parameters end with the call.
 using AsyncMethod = void (*)(Context& context, const Params& params, Reply reply);
 
+/// What a method reads, which a node with session guarantees brings up to date before the call.
+/// Every value except `nothing` includes the chain. Unlike an enum, it has no default value.
+struct Reads {
+    enum Kind : uint8_t {
+        nothing,  ///< The call runs at once, even while the cluster has no leader.
+        chain,
+        pending_nonce,    ///< Of the address in parameter 0, if parameter 1 is "pending".
+        sender_nonce,     ///< Of the sender of the transaction object in parameter 0.
+        transaction,      ///< With the hash in parameter 0.
+        receipt,          ///< Of the transaction with the hash in parameter 0.
+        pool_of_address,  ///< The pending transactions of the address in parameter 0.
+        pool_of_sender,   ///< Those of the sender of the transaction object in parameter 0.
+        pool_if_pending,  ///< The whole pool, if parameter 0 is "pending".
+        pool,
+        filter,  ///< With the ID in parameter 0.
+    };
+    constexpr Reads(Kind value) : kind(value) {}
+
+    Kind kind;
+};
+
 struct Method {
     std::string_view name;
+    Reads reads;  ///< Required: a row that omits it does not compile.
     /// Parameters in their order, in brackets what may be left out, and the result: "address,
     /// [block] -> wei". rpc.discover shows it, and more parameters than it has are refused.
     std::string_view signature = {};
@@ -101,6 +123,9 @@ struct Method {
     /// The call cannot be repeated for the same result, as with a poll of a filter. The dispatcher
     /// therefore rejects it in advance when memory is short, and never discards its result.
     bool consumes_result = false;
+    /// The result of this asynchronous method can show a newer block than the request's view has.
+    /// With session guarantees, the response waits until this node may show that block.
+    bool shows_newest_block = false;
 
     [[nodiscard]] size_t params_max() const {
         const auto params = signature.substr(0, signature.find("->"));

@@ -23,10 +23,12 @@ namespace {
 // These tell of the dispatcher itself.
 constexpr Method MODULES_METHOD = {
     .name = "rpc_modules",
+    .reads = Reads::nothing,
     .signature = "-> enabled namespaces and their versions",
     .summary = "Lists the JSON-RPC namespaces that this endpoint serves."};
 constexpr Method DISCOVER_METHOD = {
     .name = "rpc.discover",
+    .reads = Reads::nothing,
     .signature = "-> OpenRPC document",
     .summary = "Returns an OpenRPC document that describes the methods of this endpoint."};
 
@@ -121,8 +123,8 @@ class Run : public std::enable_shared_from_this<Run> {
         std::optional<consistency::Query> query;
         for (size_t i = 0; sessions_ != nullptr && i < message_.requests.size(); ++i) {
             const Request& request = message_.requests[i];
-            if (!request.error && dispatcher_.find(request.method) != nullptr) {
-                extend_session_query(query, request, dispatcher_.backend_);
+            if (const Method* method = request.error ? nullptr : dispatcher_.find(request.method)) {
+                extend_session_query(query, method->reads.kind, request, dispatcher_.backend_);
             }
         }
         view_ = !query           ? dispatcher_.backend_.view()
@@ -370,7 +372,7 @@ class Run : public std::enable_shared_from_this<Run> {
                 return;
             }
             Context seen = context();
-            const bool announces = sessions_ != nullptr && shows_newest_block(method.name);
+            const bool announces = sessions_ != nullptr && method.shows_newest_block;
             method.async(seen, params,
                          announces ? after_announcement(dispatcher_.backend_, reply) : reply);
         } catch (const std::exception& exception) {

@@ -12,33 +12,41 @@ namespace {
 
 using testing::compact;
 
+static_assert(!std::is_default_constructible_v<Reads>, "every method must say what it reads");
+
 Reply* held_reply = nullptr;  ///< Where test_hold leaves its reply.
 
 std::vector<Method> test_methods() {
     return {
         {.name = "test_big",
+         .reads = Reads::nothing,
          .sync = [](Context&, const Params&, Writer& out) -> Result<void, Error> {
              out.string(std::string(1000, 'x'));
              return {};
          }},
         {.name = "test_half",
+         .reads = Reads::nothing,
          .sync = [](Context&, const Params&, Writer& out) -> Result<void, Error> {
              out.begin_array().quantity(1);
              return Err(Error{.code = -32000, .message = "gave up"});
          }},
         {.name = "test_crash",
+         .reads = Reads::nothing,
          .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
              throw std::runtime_error("boom");
          }},
         {.name = "test_crash_late",
+         .reads = Reads::nothing,
          .async =
              [](Context&, const Params&, Reply reply) {
                  reply(std::string("1"));
                  throw std::runtime_error("boom");
              }},
         {.name = "test_hold",
+         .reads = Reads::nothing,
          .async = [](Context&, const Params&, Reply reply) { *held_reply = std::move(reply); }},
         {.name = "test_slow",
+         .reads = Reads::nothing,
          .sync = [](Context&, const Params&, Writer& out) -> Result<void, Error> {
              out.boolean(true);
              return {};

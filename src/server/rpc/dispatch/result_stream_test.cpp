@@ -183,7 +183,8 @@ TEST_F(ResultStreamTest, a_result_in_memory_is_cut_off_at_its_limit) {
         out.end_array();
         return {};
     };
-    restart({.modules = {"test"}}, {{.name = "test_endless", .sync = endless}});
+    restart({.modules = {"test"}},
+            {{.name = "test_endless", .reads = Reads::nothing, .sync = endless}});
     EXPECT_TRUE(call("test_endless").starts_with("error -32005 "));
     EXPECT_EQ(last_error_code, "RESULT_TOO_LARGE");
 }
@@ -199,7 +200,10 @@ TEST_F(ResultStreamTest, a_page_of_logs_ends_with_a_complete_block) {
         return {};
     };
     auto methods = all_methods();
-    methods.push_back({.name = "eth_page", .signature = "from, bytes -> page", .sync = page});
+    methods.push_back({.name = "eth_page",
+                       .reads = Reads::chain,
+                       .signature = "from, bytes -> page",
+                       .sync = page});
     restart({.log_blocks_max = 1, .log_results_max = 1}, methods);
     const auto expect_page = [&](const std::string& params, uint64_t from, uint64_t next) {
         const std::string result = call("eth_page", params);

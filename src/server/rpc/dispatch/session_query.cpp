@@ -5,72 +5,8 @@
 
 #include <fmt/core.h>
 
-#include <unordered_map>
-
 namespace otento::rpc {
 namespace {
-
-/// What a method reads. Every value except `nothing` includes the chain.
-enum class Reads : uint8_t {
-    nothing,
-    chain,
-    pending_nonce,    ///< Of the address in parameter 0, if parameter 1 is "pending".
-    sender_nonce,     ///< Of the sender of the transaction object in parameter 0.
-    transaction,      ///< With the hash in parameter 0.
-    pool_of_address,  ///< The pending transactions of the address in parameter 0.
-    pool_of_sender,   ///< Those of the sender of the transaction object in parameter 0.
-    pool_if_pending,  ///< The whole pool, if parameter 0 is "pending".
-    pool,
-    filter,  ///< With the ID in parameter 0.
-};
-
-/// Returns what a method reads. A method of a namespace that serves the chain reads the chain
-/// unless it is listed, so that a new method is safe by default.
-Reads reads_of(std::string_view method) {
-    static const std::unordered_map<std::string_view, Reads> LISTED = {
-        {"eth_accounts", Reads::nothing},
-        {"eth_chainId", Reads::nothing},
-        {"eth_coinbase", Reads::nothing},
-        {"eth_hashrate", Reads::nothing},
-        {"eth_mining", Reads::nothing},
-        {"eth_protocolVersion", Reads::nothing},
-        {"eth_sendRawTransaction", Reads::nothing},
-        {"eth_sendRawTransactionSync", Reads::nothing},
-        {"eth_sign", Reads::nothing},
-        {"eth_syncing", Reads::nothing},
-        {"eth_unsubscribe", Reads::nothing},
-        {"otento_permissions", Reads::chain},
-        {"otento_proof", Reads::chain},
-        {"personal_sendTransaction", Reads::chain},
-        {"personal_signAndSendTransaction", Reads::chain},
-        {"eth_getTransactionCount", Reads::pending_nonce},
-        {"eth_fillTransaction", Reads::sender_nonce},
-        {"debug_getRawTransaction", Reads::transaction},
-        {"eth_getRawTransactionByHash", Reads::transaction},
-        {"eth_getTransactionByHash", Reads::transaction},
-        {"txpool_contentFrom", Reads::pool_of_address},
-        {"eth_resend", Reads::pool_of_sender},
-        {"eth_getBlockByNumber", Reads::pool_if_pending},
-        {"eth_getBlockTransactionCountByNumber", Reads::pool_if_pending},
-        {"eth_getRawTransactionByBlockNumberAndIndex", Reads::pool_if_pending},
-        {"eth_getTransactionByBlockNumberAndIndex", Reads::pool_if_pending},
-        {"eth_pendingTransactions", Reads::pool},
-        {"otento_whyPending", Reads::pool},
-        {"txpool_content", Reads::pool},
-        {"txpool_inspect", Reads::pool},
-        {"txpool_status", Reads::pool},
-        {"eth_getFilterChanges", Reads::filter},
-        {"eth_getFilterLogs", Reads::filter},
-        {"eth_uninstallFilter", Reads::filter},
-    };
-    if (const auto found = LISTED.find(method); found != LISTED.end()) {
-        return found->second;
-    }
-    return method.starts_with("eth_") || method.starts_with("debug_") ||
-                   method.starts_with("quorumPermission_")
-               ? Reads::chain
-               : Reads::nothing;
-}
 
 bool names_pending_block(const Params& params, size_t index) {
     const auto block = params.optional(index, jsonrpc::decode_block);
@@ -108,12 +44,8 @@ void add_filter_id(consistency::Query& query, const Params& params) {
 
 }  // namespace
 
-void extend_session_query(std::optional<consistency::Query>& query, const jsonrpc::Request& request,
-                          const Backend& backend) {
-    // A node without its history returns a null receipt only for a transaction that is pending.
-    const bool needs_pools =
-        request.method == "eth_getTransactionReceipt" && backend.view()->missing_history() != 0;
-    const Reads reads = needs_pools ? Reads::transaction : reads_of(request.method);
+void extend_session_query(std::optional<consistency::Query>& query, Reads::Kind reads,
+                          const jsonrpc::Request& request, const Backend& backend) {
     if (reads != Reads::nothing && !query) {
         query.emplace();
     }
@@ -129,6 +61,12 @@ void extend_session_query(std::optional<consistency::Query>& query, const jsonrp
             break;
         case Reads::sender_nonce:
             add_parameter(query->nonces_of, sender_parameter(params));
+            break;
+        case Reads::receipt:
+            // A node without its history returns a null receipt only for a pending transaction.
+            if (backend.view()->missing_history() != 0) {
+                add_lookup(*query, params, backend);
+            }
             break;
         case Reads::transaction:
             add_lookup(*query, params, backend);
@@ -152,11 +90,6 @@ void extend_session_query(std::optional<consistency::Query>& query, const jsonrp
         case Reads::chain:
             break;
     }
-}
-
-bool shows_newest_block(std::string_view method) {
-    return method == "eth_sendRawTransactionSync" || method == "otento_awaitBlock" ||
-           method == "otento_whyPending";
 }
 
 Reply after_announcement(const Backend& backend, Reply reply) {

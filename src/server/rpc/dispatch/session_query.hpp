@@ -8,12 +8,9 @@ namespace otento::rpc {
 
 /// Adds what `request` needs to `query`. It leaves `query` unset if the method does not read the
 /// chain, so that such a call works even while the cluster has no leader.
-void extend_session_query(std::optional<consistency::Query>& query, const jsonrpc::Request& request,
-                          const Backend& backend);
+void extend_session_query(std::optional<consistency::Query>& query, Reads::Kind reads,
+                          const jsonrpc::Request& request, const Backend& backend);
 
-/// Returns true for an asynchronous method whose result can show a newer block than its request's
-/// view has.
-[[nodiscard]] bool shows_newest_block(std::string_view method);
 /// Returns a function that calls `reply` once this node may show its newest block.
 [[nodiscard]] Reply after_announcement(const Backend& backend, Reply reply);
 

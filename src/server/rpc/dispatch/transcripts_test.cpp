@@ -52,11 +52,17 @@ Answer crash(Context&, const Params&, Writer&) {
 
 std::vector<Method> toy_service() {
     return {
-        {.name = "test_echo", .signature = "a, b, c -> them", .sync = echo},
-        {.name = "test_echoWithCtx", .signature = "a, b, c -> them", .sync = echo},
-        {.name = "test_noArgsRets", .sync = nothing},
-        {.name = "test_panic", .sync = crash},
-        {.name = "test_marshalError", .sync = crash},
+        {.name = "test_echo",
+         .reads = Reads::nothing,
+         .signature = "a, b, c -> them",
+         .sync = echo},
+        {.name = "test_echoWithCtx",
+         .reads = Reads::nothing,
+         .signature = "a, b, c -> them",
+         .sync = echo},
+        {.name = "test_noArgsRets", .reads = Reads::nothing, .sync = nothing},
+        {.name = "test_panic", .reads = Reads::nothing, .sync = crash},
+        {.name = "test_marshalError", .reads = Reads::nothing, .sync = crash},
     };
 }
 

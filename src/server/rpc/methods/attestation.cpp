@@ -263,12 +263,14 @@ Result<void, Error> otento_proof(Context& context, const Params& params, Writer&
 void add_attestation_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "otento_attestation",
+         .reads = Reads::nothing,
          .signature = "[origin] -> origin, key and checkpoint",
          .summary = "Returns the origin of the chain's transparency log, this member's verifier "
                     "key and the newest published checkpoint.",
          .sync = otento_attestation,
          .slow = true},
         {.name = "otento_checkpoint",
+         .reads = Reads::nothing,
          .signature = "[size], [origin] -> checkpoint with cosignature",
          .summary =
              "Returns the checkpoint of this node's first blocks, or of all its blocks, with "
@@ -276,17 +278,20 @@ void add_attestation_methods(std::vector<Method>& out) {
          .sync = otento_checkpoint,
          .slow = true},
         {.name = "otento_inclusion",
+         .reads = Reads::nothing,
          .signature = "number, size -> inclusion proof",
          .summary = "Proves that a block's hash is in the block tree of the given size (RFC 6962).",
          .sync = otento_inclusion,
          .slow = true},
         {.name = "otento_consistency",
+         .reads = Reads::nothing,
          .signature = "oldSize, newSize -> consistency proof",
          .summary = "Proves that the block tree of the new size extends that of the old size (RFC "
                     "6962).",
          .sync = otento_consistency,
          .slow = true},
         {.name = "otento_publishCheckpoint",
+         .reads = Reads::nothing,
          .signature = "note -> size of the newest checkpoint",
          .summary = "Gives this node a signed checkpoint of its chain, which it uses for proofs "
                     "until it stops or receives a newer one.",
@@ -294,6 +299,7 @@ void add_attestation_methods(std::vector<Method>& out) {
          .slow = true,
          .changes_cluster = true},
         {.name = "otento_proof",
+         .reads = Reads::chain,
          .signature = "request -> evidence and proof file",
          .summary = "Returns a proof file that links a transaction or a balance to the newest "
                     "published checkpoint.",

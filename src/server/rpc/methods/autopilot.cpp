@@ -168,17 +168,20 @@ void otento_report_failed(Context& context, const Params& params, Reply reply) {
 
 void add_autopilot_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_autopilot",
+                   .reads = Reads::nothing,
                    .signature = "-> settings, member health and decisions",
                    .summary = "Returns the autopilot's settings, its view of each member's health, "
                               "and its next and recent membership decisions.",
                    .sync = otento_autopilot});
     out.push_back({.name = "otento_setAutopilot",
+                   .reads = Reads::nothing,
                    .signature = "settings -> all settings after the change",
                    .summary = "Changes the given autopilot settings for the entire cluster and "
                               "returns all settings once the change is committed.",
                    .async = otento_set_autopilot,
                    .changes_cluster = true});
     out.push_back({.name = "otento_reportGone",
+                   .reads = Reads::nothing,
                    .signature = "raft ID -> true",
                    .summary = "Reports that a member and its disk have failed permanently, so that "
                               "the autopilot can replace it.",

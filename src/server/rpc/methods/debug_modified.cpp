@@ -121,12 +121,14 @@ Answer debug_get_modified_accounts_by_hash(Context& context, const Params& param
 void add_modified_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_getModifiedAccountsByNumber",
+         .reads = Reads::chain,
          .signature = "number, [endNumber] -> addresses",
          .summary = "Lists the accounts changed by one block, or by the blocks after the first "
                     "number up to and including the second.",
          .sync = debug_get_modified_accounts_by_number,
          .slow = true},
         {.name = "debug_getModifiedAccountsByHash",
+         .reads = Reads::chain,
          .signature = "blockHash, [endHash] -> addresses",
          .summary = "Lists the accounts changed by one block, or by the blocks after the first "
                     "hash up to and including the second.",

@@ -316,17 +316,20 @@ Answer debug_dump_address(Context& context, const Params& params, Writer& /*out*
 void add_state_dump_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_storageRangeAt",
+         .reads = Reads::chain,
          .signature = "block, transactionIndex, address, startKey, count -> slots and next key",
          .summary = "Returns a range of a contract's storage, ordered by hashed key, as it was "
                     "before a transaction.",
          .sync = debug_storage_range_at,
          .slow = true},
         {.name = "debug_dumpBlock",
+         .reads = Reads::chain,
          .signature = "block, [stateType] -> state root and accounts",
          .summary = "Returns all accounts with their code and storage after a block.",
          .sync = debug_dump_block,
          .slow = true},
         {.name = "debug_dumpAddress",
+         .reads = Reads::chain,
          .signature = "address, block -> account",
          .summary = "Returns one account with its code and storage after a block.",
          .sync = debug_dump_address,

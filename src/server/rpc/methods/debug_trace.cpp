@@ -223,29 +223,34 @@ Result<state::StateDiff, Error> changes_before_transaction(const Context& contex
 void add_trace_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "debug_traceTransaction",
+         .reads = Reads::chain,
          .signature = "transactionHash, [config] -> trace",
          .summary = "Executes a past transaction again and returns its trace.",
          .sync = debug_trace_transaction,
          .slow = true},
         {.name = "debug_traceBlockByNumber",
+         .reads = Reads::chain,
          .signature = "block, [config] -> trace of each transaction",
          .summary = "Executes the block with the given number again and returns a trace of each "
                     "transaction.",
          .sync = debug_trace_block_by_number,
          .slow = true},
         {.name = "debug_traceBlockByHash",
+         .reads = Reads::chain,
          .signature = "blockHash, [config] -> trace of each transaction",
          .summary = "Executes the block with the given hash again and returns a trace of each "
                     "transaction.",
          .sync = debug_trace_block_by_hash,
          .slow = true},
         {.name = "debug_traceBlock",
+         .reads = Reads::chain,
          .signature = "RLP, [config] -> trace of each transaction",
          .summary = "Executes an RLP-encoded block on its parent's state and returns a trace of "
                     "each transaction.",
          .sync = debug_trace_block,
          .slow = true},
         {.name = "debug_traceCall",
+         .reads = Reads::chain,
          .signature = "call, block, [config] -> trace",
          .summary =
              "Executes a call on the state of a block, without changing it, and returns its trace.",

@@ -115,18 +115,21 @@ Answer eth_create_access_list(Context& context, const Params& params, Writer& ou
 void add_call_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_call",
+         .reads = Reads::chain,
          .signature = "call, [block], [stateOverride], [blockOverride] -> returned data",
          .summary = "Executes a call on the state of a block, without changing it, and returns its "
                     "output.",
          .sync = eth_call,
          .slow = true},
         {.name = "eth_estimateGas",
+         .reads = Reads::chain,
          .signature = "call, [block], [stateOverride], [blockOverride] -> gas",
          .summary =
              "Returns a gas limit with which the call succeeds, by default in the next block.",
          .sync = eth_estimate_gas,
          .slow = true},
         {.name = "eth_createAccessList",
+         .reads = Reads::chain,
          .signature = "call, [block], [stateOverride] -> access list and gas",
          .summary =
              "Returns the EIP-2930 access list of a call and the gas that the call uses with it.",

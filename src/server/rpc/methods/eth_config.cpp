@@ -199,11 +199,13 @@ Answer eth_capabilities(Context& context, const Params&, Writer& out) {
 void add_config_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_config",
+         .reads = Reads::chain,
          .signature = "-> rules of the current, next and last forks",
          .summary = "Returns the rules of the current fork and of the next and last scheduled "
                     "forks (EIP-7910).",
          .sync = eth_config},
         {.name = "eth_capabilities",
+         .reads = Reads::chain,
          .signature = "-> oldest available block for each kind of data",
          .summary = "Returns the oldest block for which this node has state, transactions, logs, "
                     "receipts and proofs.",

@@ -186,21 +186,25 @@ void eth_uninstall_filter(Context& context, const Params& params, Reply reply) {
 void add_filter_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_newFilter",
+         .reads = Reads::chain,
          .signature = "filter -> id",
          .summary = "Creates a filter for new logs, to be polled with eth_getFilterChanges, and "
                     "returns its ID.",
          .async = eth_new_filter},
         {.name = "eth_newBlockFilter",
+         .reads = Reads::chain,
          .signature = "-> id",
          .summary = "Creates a filter for new blocks, to be polled with eth_getFilterChanges, and "
                     "returns its ID.",
          .async = eth_new_block_filter},
         {.name = "eth_newPendingTransactionFilter",
+         .reads = Reads::chain,
          .signature = "[full] -> id",
          .summary = "Creates a filter for new transactions, to be polled "
                     "with eth_getFilterChanges, and returns its ID.",
          .async = eth_new_pending_transaction_filter},
         {.name = "eth_getFilterChanges",
+         .reads = Reads::filter,
          .signature = "id -> new logs, block hashes or transactions",
          .summary = "Returns the logs, blocks or transactions that a filter has matched since it "
                     "was last polled.",
@@ -208,11 +212,13 @@ void add_filter_methods(std::vector<Method>& out) {
          .slow = true,
          .consumes_result = true},
         {.name = "eth_getFilterLogs",
+         .reads = Reads::filter,
          .signature = "id -> logs",
          .summary = "Returns all logs that match a log filter in its block range.",
          .sync = eth_get_filter_logs,
          .slow = true},
         {.name = "eth_uninstallFilter",
+         .reads = Reads::filter,
          .signature = "id -> whether the filter existed",
          .summary = "Removes a filter and returns whether it existed.",
          .async = eth_uninstall_filter},

@@ -16,6 +16,7 @@ Result<void, Error> eth_get_logs(Context& context, const Params& params, Writer&
 void add_log_methods(std::vector<Method>& out) {
     out.push_back(
         {.name = "eth_getLogs",
+         .reads = Reads::chain,
          .signature = "filter -> logs",
          .summary =
              "Returns the logs that match the given addresses and topics in a range of blocks.",

@@ -92,14 +92,17 @@ void eth_send_raw_transaction_sync(Context& context, const Params& params, Reply
 void add_send_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "eth_sendRawTransaction",
+         .reads = Reads::nothing,
          .signature = "data -> transaction hash",
          .summary = "Submits a signed transaction and returns its hash once it is stored durably.",
          .async = eth_send_raw_transaction},
         {.name = "eth_sendRawTransactionSync",
+         .reads = Reads::nothing,
          .signature = "data, [milliseconds] -> receipt",
          .summary = "Submits a signed transaction and returns its receipt once it is in a block, "
                     "or error 4 with its hash after the timeout (EIP-7966).",
-         .async = eth_send_raw_transaction_sync},
+         .async = eth_send_raw_transaction_sync,
+         .shows_newest_block = true},
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));
 }

@@ -94,6 +94,7 @@ Result<void, Error> eth_simulate_v1(Context& context, const Params& params, Writ
 
 void add_simulate_methods(std::vector<Method>& out) {
     out.push_back({.name = "eth_simulateV1",
+                   .reads = Reads::chain,
                    .signature = "simulation, [block] -> blocks with the results of their calls",
                    .summary = "Simulates a sequence of blocks of calls, without changing the "
                               "chain, and returns the blocks with each call's result.",

@@ -76,11 +76,13 @@ Answer eth_unsubscribe(Context& context, const Params& params, Writer& out) {
 
 void add_subscribe_methods(std::vector<Method>& out) {
     out.push_back({.name = "eth_subscribe",
+                   .reads = Reads::chain,
                    .signature = "topic, [filter] -> id",
                    .summary = "Subscribes to newHeads, logs, newPendingTransactions, syncing or "
                               "otento_members on a WebSocket or IPC connection.",
                    .sync = eth_subscribe});
     out.push_back({.name = "eth_unsubscribe",
+                   .reads = Reads::nothing,
                    .signature = "id -> true",
                    .summary = "Ends a subscription that was created on the same connection.",
                    .sync = eth_unsubscribe});

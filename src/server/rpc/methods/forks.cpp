@@ -209,11 +209,13 @@ Result<void, Error> otento_cancel_fork(Context& context, const Params&, Writer& 
 
 void add_fork_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_forks",
+                   .reads = Reads::nothing,
                    .signature = "-> current rules and recorded changes",
                    .summary = "Returns the rules of the next block, and the forks that the ledger "
                               "has recorded.",
                    .sync = otento_forks});
     out.push_back({.name = "otento_scheduleFork",
+                   .reads = Reads::nothing,
                    .signature = "request -> activation and effects",
                    .summary = "Records a fork, or the switch from GoQuorum's rules, in the ledger; "
                               "with dryRun it only checks the request and describes the effects.",
@@ -221,6 +223,7 @@ void add_fork_methods(std::vector<Method>& out) {
                    .slow = true,
                    .changes_cluster = true});
     out.push_back({.name = "otento_cancelFork",
+                   .reads = Reads::nothing,
                    .signature = "-> the cancelled fork",
                    .summary = "Cancels the fork that the ledger has recorded, if it is not in "
                               "force yet.",

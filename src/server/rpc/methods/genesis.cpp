@@ -92,12 +92,14 @@ Result<void, Error> otento_get_snapshot_page(Context& context, const Params& par
 
 void add_genesis_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_genesis",
+                   .reads = Reads::nothing,
                    .signature = "[offset] -> {size, data}",
                    .summary = "Returns the size of this node's genesis file and up to 4 MiB of it, "
                               "starting at the given byte offset.",
                    .sync = otento_genesis,
                    .slow = true});
     out.push_back({.name = "otento_getSnapshotPage",
+                   .reads = Reads::nothing,
                    .signature = "block, [cursor] -> {data, next}",
                    .summary = "Returns one page of the state snapshot of a block, and the cursor "
                               "of the next page or null; the archiver uses it.",

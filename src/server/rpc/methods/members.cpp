@@ -54,6 +54,7 @@ void otento_members(Context& context, const Params& params, Reply reply) {
 
 void add_member_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_members",
+                   .reads = Reads::nothing,
                    .signature = "[change] -> revision and members",
                    .summary = "Returns the cluster's members and a revision that identifies this "
                               "member list; given {after: revision, "

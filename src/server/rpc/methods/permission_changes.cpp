@@ -349,6 +349,7 @@ void run_change(Context& context, const Params& params, Reply reply) {
 template <size_t... I>
 void add_all(std::vector<Method>& out, std::index_sequence<I...>) {
     (out.push_back({.name = CHANGES[I].method,
+                    .reads = Reads::chain,
                     .signature = CHANGES[I].signature,
                     .summary = CHANGES[I].summary,
                     .async = run_change<I>,

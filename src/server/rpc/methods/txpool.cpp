@@ -141,21 +141,25 @@ Answer txpool_status(Context& context, const Params&, Writer& out) {
 void add_txpool_methods(std::vector<Method>& out) {
     const Method methods[] = {
         {.name = "txpool_status",
+         .reads = Reads::pool,
          .signature = "-> numbers of pending and queued transactions",
          .summary = "Returns the numbers of executable (pending) and non-executable (queued) "
                     "transactions in this node's pool.",
          .sync = txpool_status},
         {.name = "txpool_content",
+         .reads = Reads::pool,
          .signature = "-> transactions by sender and nonce",
          .summary = "Returns all transactions in this node's pool, grouped by sender and nonce.",
          .sync = txpool_content,
          .slow = true},
         {.name = "txpool_contentFrom",
+         .reads = Reads::pool_of_address,
          .signature = "address -> its transactions by nonce",
          .summary = "Returns one sender's transactions in this node's pool, by nonce.",
          .sync = txpool_content_from,
          .slow = true},
         {.name = "txpool_inspect",
+         .reads = Reads::pool,
          .signature = "-> transactions by sender and nonce, one line each",
          .summary = "Returns a one-line summary of each transaction in this node's pool, grouped "
                     "by sender and nonce.",

@@ -31,9 +31,11 @@ constexpr char NO_ASYNC_SEND[] =
     "durably";
 
 template <const char* REASON>
-constexpr Method unsupported(std::string_view name, std::string_view signature) {
+constexpr Method unsupported(std::string_view name, std::string_view signature,
+                             Reads reads = Reads::nothing) {
     return {
         .name = name,
+        .reads = reads,
         .signature = signature,
         .summary = "This method is not supported and always returns error -32004 with the reason.",
         .sync = [](Context&, const Params&, Writer&) -> Result<void, Error> {
@@ -63,12 +65,13 @@ void add_unsupported_methods(std::vector<Method>& out) {
         unsupported<PORTS>("admin_stopWS", "-> error -32004"),
         unsupported<FILES>("admin_exportChain", "file, [first], [last] -> error -32004"),
         unsupported<FILES>("admin_importChain", "file -> error -32004"),
-        unsupported<FINAL>("debug_setHead", "block -> error -32004"),
+        unsupported<FINAL>("debug_setHead", "block -> error -32004", Reads::chain),
         unsupported<KEY_FILES>("personal_openWallet", "url, [password] -> error -32004"),
         unsupported<KEY_FILES>("personal_deriveAccount", "url, path, [pin] -> error -32004"),
         unsupported<KEY_FILES>("personal_initializeWallet", "url -> error -32004"),
         unsupported<KEY_FILES>("personal_unpair", "url, pin -> error -32004"),
-        unsupported<NO_ASYNC_SEND>("eth_sendTransactionAsync", "transaction -> error -32004"),
+        unsupported<NO_ASYNC_SEND>("eth_sendTransactionAsync", "transaction -> error -32004",
+                                   Reads::chain),
     };
     out.insert(out.end(), std::begin(methods), std::end(methods));
 }

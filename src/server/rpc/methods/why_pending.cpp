@@ -225,10 +225,12 @@ void otento_why_pending(Context& context, const Params& params, Reply reply) {
 
 void add_why_pending_methods(std::vector<Method>& out) {
     out.push_back({.name = "otento_whyPending",
+                   .reads = Reads::pool,
                    .signature = "transactionHash -> cause and reason",
                    .summary = "Explains why a transaction is not in a block yet.",
                    .async = otento_why_pending,
-                   .slow = true});
+                   .slow = true,
+                   .shows_newest_block = true});
 }
 
 }  // namespace otento::rpc
