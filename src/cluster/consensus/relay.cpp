@@ -1,5 +1,6 @@
 #include <cluster/consensus/relay.hpp>
 
+#include <common/base/backoff.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/logger.hpp>
 
@@ -453,7 +454,8 @@ bool Relay::may_still_be_mined(const Held& held) {
 /// Returns the delay before a transaction is sent or submitted again. The delay doubles with each
 /// attempt, up to four times `resend_ms`, so that a slow member is not overloaded.
 uint64_t Relay::backoff_ns(const Held& held) const noexcept {
-    return (options_.resend_ms << std::min(held.tries, 2U)) * NS_PER_MS;
+    const Backoff backoff{.first_ms = options_.resend_ms, .max_ms = 4 * options_.resend_ms};
+    return backoff.delay_ms(held.tries) * NS_PER_MS;
 }
 
 void Relay::forward(const std::vector<Held*>& due, uint64_t now_ns) {

@@ -1,5 +1,7 @@
 #include <cluster/health/disk_failure.hpp>
 
+#include <common/base/backoff.hpp>
+
 #include <algorithm>
 
 namespace otento::health {
@@ -35,11 +37,14 @@ bool is_transient(const std::optional<disk::DiskError>& error) noexcept {
 }
 
 uint64_t RestartBackoff::next_ms(uint64_t now_ms) {
-    const bool good = first_ || now_ms - last_ms_ >= RESET_AFTER_MS;
-    pause_ms_ = good ? 0 : std::clamp(2 * pause_ms_, FIRST_MS, LONGEST_MS);
-    first_ = false;
-    last_ms_ = now_ms + pause_ms_;
-    return pause_ms_;
+    constexpr Backoff BACKOFF{.first_ms = 1'000, .max_ms = 30'000};
+    if (now_ms - last_ms_ >= RESET_AFTER_MS) {
+        restarts_ = 0;
+    }
+    const uint64_t pause_ms = restarts_ == 0 ? 0 : BACKOFF.delay_ms(restarts_ - 1);
+    ++restarts_;
+    last_ms_ = now_ms + pause_ms;
+    return pause_ms;
 }
 
 }  // namespace otento::health

@@ -25,8 +25,6 @@ constexpr uint64_t PROBE_BYTES = 8 << 20;
 /// RESET_AFTER_MS without a failure, is immediate.
 class RestartBackoff {
   public:
-    static constexpr uint64_t FIRST_MS = 1'000;
-    static constexpr uint64_t LONGEST_MS = 30'000;
     static constexpr uint64_t RESET_AFTER_MS = 300'000;
 
     /// Returns how long to wait before the next restart.
@@ -34,8 +32,7 @@ class RestartBackoff {
     [[nodiscard]] uint64_t next_ms(uint64_t now_ms);
 
   private:
-    bool first_ = true;
-    uint64_t pause_ms_ = 0;
+    uint64_t restarts_ = 0;
     uint64_t last_ms_ = 0;  // The monotonic time at which the last wait ends.
 };
 

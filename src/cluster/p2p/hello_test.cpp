@@ -1,4 +1,3 @@
-#include <cluster/p2p/backoff.hpp>
 #include <cluster/p2p/hello.hpp>
 #include <cluster/p2p/log_limit.hpp>
 
@@ -95,18 +94,6 @@ TEST(News, of_other_releases_are_understood) {
     ++later[1];  // The length of the list, which has more than 55 bytes.
     later.push_back(7);
     EXPECT_EQ(decode_news(later), second) << "what a later one adds is skipped";
-}
-
-TEST(Backoff, doubles_within_its_bounds_and_starts_again) {
-    Random random(1);
-    Backoff backoff;
-    for (const uint32_t limit_ms : {100u, 200u, 400u, 800u, 1600u, 2000u, 2000u}) {
-        const uint32_t wait_ms = backoff.next_ms(random);
-        EXPECT_GE(wait_ms, limit_ms / 2);
-        EXPECT_LE(wait_ms, limit_ms);
-    }
-    backoff.reset();
-    EXPECT_LE(backoff.next_ms(random), Backoff::BACKOFF_MS_MIN);
 }
 
 TEST(LogLimit, lets_a_burst_through_and_tells_what_it_held_back) {

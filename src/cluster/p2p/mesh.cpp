@@ -1,5 +1,6 @@
 #include <cluster/p2p/mesh.hpp>
 
+#include <common/base/backoff.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
@@ -204,7 +205,8 @@ void Mesh::dial(Peer& peer, Lane lane) {
 void Mesh::schedule_redial(Peer& peer, Lane lane) {
     Line& line = peer.lines[static_cast<size_t>(lane)];
     if (!closing_ && line.outgoing == nullptr && line.dialing == nullptr) {
-        line.redial->start(line.backoff.next_ms(random_));
+        constexpr Backoff BACKOFF{.first_ms = 100, .max_ms = 2'000};
+        line.redial->start(static_cast<uint32_t>(BACKOFF.jittered_ms(line.redials++, random_)));
     }
 }
 
@@ -408,7 +410,7 @@ void Mesh::drop_sessions_before_restart(Peer& peer, uint64_t instance) {
         }
         Line& line = peer.lines[static_cast<size_t>(info.lane)];
         (info.dialed ? line.outgoing : line.incoming) = nullptr;
-        line.backoff.reset();
+        line.redials = 0;
         info.session->close("peer has restarted");
         schedule_redial(peer, info.lane);
     }
@@ -548,7 +550,7 @@ void Mesh::on_closed(net::Session& session, const std::string& reason) {
         line.dialing = nullptr;
         if (info.stage == Stage::member &&
             net::monotonic_ms() - info.accepted_ms >= GOOD_SESSION_MS) {
-            line.backoff.reset();
+            line.redials = 0;
         }
         line.attempts += info.stage == Stage::member ? 0 : 1;
         note_error(*peer, info.lane, reason);

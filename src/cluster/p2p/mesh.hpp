@@ -6,7 +6,6 @@
 // peer that comes back is reached as soon as it has dialed us.
 #pragma once
 
-#include <cluster/p2p/backoff.hpp>
 #include <cluster/p2p/clock_watch.hpp>
 #include <cluster/p2p/hello.hpp>
 #include <cluster/p2p/log_limit.hpp>
@@ -71,8 +70,8 @@ class Mesh {
         net::Session* dialing = nullptr;   // On its way to `outgoing`.
         PeerAddress dialed;                // The address of `dialing` or `outgoing`.
         uint64_t dial_start_ms = 0;
-        size_t attempts = 0;  // That have failed in a row; the place to dial follows from it.
-        Backoff backoff;
+        size_t attempts = 0;   // That have failed in a row; the place to dial follows from it.
+        uint64_t redials = 0;  // Determines the backoff before the next dial.
         std::unique_ptr<net::Timer> redial;
         std::string last_error;
         std::optional<Refusal> last_rejection;  // Set if the peer's rejection caused `last_error`.

@@ -2,6 +2,7 @@
 
 #include <cluster/sync/block_fetch.hpp>
 #include <cluster/sync/state_fetch.hpp>
+#include <common/base/backoff.hpp>
 #include <common/base/hex.hpp>
 #include <common/base/logger.hpp>
 #include <common/base/thread_class.hpp>
@@ -17,8 +18,7 @@
 namespace otento::sync {
 namespace {
 
-constexpr auto HISTORY_RETRY_MIN = std::chrono::seconds(2);
-constexpr auto HISTORY_RETRY_MAX = std::chrono::seconds(60);
+constexpr Backoff HISTORY_BACKOFF{.first_ms = 2'000, .max_ms = 60'000};
 constexpr auto HISTORY_REPORT_INTERVAL = std::chrono::seconds(10);
 constexpr auto HISTORY_FINISH_PAUSE = std::chrono::milliseconds(100);
 /// An archive lags a second or two behind the cluster, so one failure does not rule it out.
@@ -50,8 +50,7 @@ void HistoryFetcher::run() {
     if (last_ != 0) {
         logger::info("history", "fetching the history up to block {} in the background", last_);
     }
-    std::chrono::seconds pause = HISTORY_RETRY_MIN;
-    while (last_ != 0 && !stopping_) {
+    for (uint64_t retries = 0; last_ != 0 && !stopping_; ++retries) {
         first_problem_.clear();
         const bool fetched = fetch_from_archives() || fetch_from_members();
         const std::string problem = fmt::format(
@@ -65,11 +64,11 @@ void HistoryFetcher::run() {
             finish();
             break;
         }
+        const std::chrono::milliseconds pause(HISTORY_BACKOFF.delay_ms(retries));
         if (!stopping_) {
-            logger::warn("history", "{}; retrying in {} s", problem, pause.count());
+            logger::warn("history", "{}; retrying in {} s", problem, pause.count() / 1'000);
         }
         (void)wake_.wait_for(pause);
-        pause = std::min(2 * pause, HISTORY_RETRY_MAX);
     }
     if (chain_.view()->missing_history() == 0) {
         remove_directory(options_.directory);
@@ -120,7 +119,7 @@ Result<void, std::string> HistoryFetcher::rebuild(const HistoryArchive& archive,
     Result<void, std::string> executed = Err(std::string("stopped"));
     for (int attempt = 0; attempt < ARCHIVE_ATTEMPTS && !executed && !stopping_; ++attempt) {
         if (attempt != 0) {
-            (void)wake_.wait_for(HISTORY_RETRY_MIN);
+            (void)wake_.wait_for(std::chrono::milliseconds(HISTORY_BACKOFF.first_ms));
         }
         executed = archive.rebuild(directory, last_, tick);
     }

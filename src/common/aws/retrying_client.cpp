@@ -1,14 +1,14 @@
 #include <common/aws/retrying_client.hpp>
 
 #include <common/aws/signer.hpp>
+#include <common/base/backoff.hpp>
 
 #include <algorithm>
 
 namespace otento::aws {
 namespace {
 
-constexpr uint32_t PAUSE_MS = 100;
-constexpr uint32_t PAUSE_MAX_MS = 10'000;
+constexpr Backoff AWS_BACKOFF{.first_ms = 200, .max_ms = 10'000};
 
 }  // namespace
 
@@ -74,11 +74,9 @@ Result<Response, Failure> RetryingClient::exchange(const Request& request,
             credentials_.invalidate();
         }
         const bool retryable = error.retry || error.credentials_expired;
-        // Use exponential backoff with jitter, so that many clients do not retry at the same time.
-        const uint32_t backoff_max_ms = std::min(PAUSE_MS << std::min(tries, 10U), PAUSE_MAX_MS);
-        const bool retry = retryable && tries < options_.tries && options_.pause &&
-                           options_.pause(static_cast<uint32_t>(
-                               random_.between(backoff_max_ms / 2, backoff_max_ms)));
+        const bool retry =
+            retryable && tries < options_.tries && options_.pause &&
+            options_.pause(static_cast<uint32_t>(AWS_BACKOFF.jittered_ms(tries - 1, random_)));
         if (!retry) {
             return Err(Failure{.text = error.text, .temporary = retryable, .code = error.code});
         }

@@ -1,5 +1,6 @@
 #include <fleet/cloud/registry.hpp>
 
+#include <common/base/backoff.hpp>
 #include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 
@@ -16,9 +17,9 @@ using jsonrpc::number_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr uint32_t PAUSE_MS = 1'000;
-constexpr uint32_t PAUSE_MAX_MS = 5'000;
-constexpr int OPERATION_POLLS_MAX = 20;  // With the pauses above, this waits for about 90 seconds.
+constexpr Backoff OPERATION_BACKOFF{.first_ms = 1'000, .max_ms = 5'000};
+constexpr unsigned OPERATION_POLLS_MAX =
+    20;  // With the pauses above, this waits for about 90 seconds.
 
 }  // namespace
 
@@ -87,8 +88,7 @@ Result<void, aws::Failure> Registry::finish(std::string_view call, std::string_v
 
 Result<void, aws::Failure> Registry::await(const std::string& operation) {
     const std::string body = fmt::format(R"({{"OperationId":"{}"}})", operation);
-    uint32_t pause_ms = PAUSE_MS;
-    for (int poll = 0; poll < OPERATION_POLLS_MAX; ++poll) {
+    for (unsigned poll = 0; poll < OPERATION_POLLS_MAX; ++poll) {
         TRY(const auto response, cloud_map_.call("GetOperation", body));
         const auto state = response.root().find("Operation");
         const std::string_view status = state ? text_of(*state, "Status") : std::string_view{};
@@ -101,10 +101,10 @@ Result<void, aws::Failure> Registry::await(const std::string& operation) {
                                     text_of(*state, "ErrorCode"), text_of(*state, "ErrorMessage")),
                 .temporary = true});
         }
-        if (!options_.pause || !options_.pause(pause_ms)) {
+        if (!options_.pause ||
+            !options_.pause(static_cast<uint32_t>(OPERATION_BACKOFF.delay_ms(poll)))) {
             break;
         }
-        pause_ms = std::min(pause_ms * 2, PAUSE_MAX_MS);
     }
     return Err(
         aws::Failure{.text = "Cloud Map has not finished updating the node registry: retry later",

@@ -1,5 +1,7 @@
 #include <fleet/machine/plan.hpp>
 
+#include <common/base/backoff.hpp>
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,9 +9,8 @@
 namespace otento::machine {
 namespace {
 
-constexpr uint64_t FIRST_PAUSE_MS = 250;
-constexpr uint32_t PAUSE_DOUBLINGS_MAX = 7;  // The longest backoff is 32 s.
-constexpr int VOTERS_MIN = 3;                // The autopilot's default minimum number of voters.
+constexpr Backoff START_BACKOFF{.first_ms = 500, .max_ms = 32'000};
+constexpr int VOTERS_MIN = 3;  // The autopilot's default minimum number of voters.
 
 bool runs_now(const Node& node, const HostObservation& observed) {
     return std::ranges::find(observed.running, node.name) != observed.running.end();
@@ -39,9 +40,8 @@ bool receives_clients(const Node& node, const HostObservation& observed) {
 /// Returns true if the node's restart backoff has expired. The backoff doubles with each failed
 /// start.
 bool may_start(const Node& node, const HostObservation& observed) {
-    const uint32_t doublings = std::min(node.failed_starts, PAUSE_DOUBLINGS_MAX);
     return node.failed_starts == 0 ||
-           observed.now_ms >= node.started_ms + (FIRST_PAUSE_MS << doublings);
+           observed.now_ms >= node.started_ms + START_BACKOFF.delay_ms(node.failed_starts - 1);
 }
 
 uint64_t missing_blocks_of(const Node& node, const HostObservation& observed) {

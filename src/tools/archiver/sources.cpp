@@ -1,5 +1,6 @@
 #include <tools/archiver/sources.hpp>
 
+#include <common/base/backoff.hpp>
 #include <common/base/clock.hpp>
 #include <common/base/logger.hpp>
 
@@ -12,10 +13,8 @@ namespace {
 
 using follow::SourceFailure;
 
-/// How long a source is avoided after its first failure.
-constexpr uint64_t BACKOFF_NS = 5'000 * NS_PER_MS;
-/// Maximum number of times that repeated failures double the backoff.
-constexpr unsigned DOUBLINGS_MAX = 6;
+/// How long a source is avoided after a failure.
+constexpr Backoff SOURCE_BACKOFF{.first_ms = 5'000, .max_ms = 320'000};
 /// Interval at which a node is polled for new blocks if it lacks the RPC method otento_awaitBlock.
 constexpr uint32_t POLL_MS = 250;
 /// How long the node that supplies blocks may lack a block that another node has, before the
@@ -36,8 +35,7 @@ Sources::Sources(std::vector<std::unique_ptr<follow::Source>> all, const Clock& 
 
 void Sources::note_failure(Entry& entry) const noexcept {
     entry.backoff_until_ns =
-        clock_.monotonic_ns() + (BACKOFF_NS << std::min(entry.failures, DOUBLINGS_MAX));
-    ++entry.failures;
+        clock_.monotonic_ns() + SOURCE_BACKOFF.delay_ms(entry.failures++) * NS_PER_MS;
 }
 
 bool Sources::fail_over() {
