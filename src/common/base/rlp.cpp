@@ -54,10 +54,6 @@ size_t header_size(size_t payload) noexcept {
     return payload <= SHORT_SIZE_MAX ? 1 : 1 + size_bytes(payload);
 }
 
-size_t string_size(BytesView view) noexcept {
-    return view.size() == 1 && view[0] < STRING_OFFSET ? 1 : header_size(view.size()) + view.size();
-}
-
 void Writer::reserve(size_t size) {
     out_.reserve(size + 2 * AHEAD);
 }

@@ -129,8 +129,6 @@ class Reader {
     BytesView rest_;
 };
 
-/// Encoded size of a string item.
-[[nodiscard]] size_t string_size(BytesView view) noexcept;
 /// Encoded size of a list or long string header for a payload of `payload` bytes.
 [[nodiscard]] size_t header_size(size_t payload) noexcept;
 

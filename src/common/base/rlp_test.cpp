@@ -53,7 +53,7 @@ TEST(Rlp, refuses_non_canonical_input) {
 TEST(Rlp, sizes_match_the_writer) {
     for (const size_t n : {0u, 1u, 55u, 56u, 255u, 256u, 70000u}) {
         const Bytes data(n, 0xff);
-        EXPECT_EQ(Writer().string(data).take().size(), string_size(data));
+        EXPECT_EQ(Writer().string(data).take().size(), header_size(n) + n);
     }
 }
 

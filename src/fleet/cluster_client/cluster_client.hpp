@@ -47,9 +47,7 @@ class ClusterClient {
   public:
     /// Sets the JSON-RPC URLs of the nodes to contact.
     void set_nodes(std::vector<std::string> urls) { urls_ = std::move(urls); }
-    /// Sets the bearer token for requests to the nodes. Empty sends none.
-    void set_bearer(std::string token) { bearers_ = {std::move(token)}; }
-    /// Sets several bearer tokens. If a node rejects one, the client tries the next.
+    /// Sets the bearer tokens for requests. If a node rejects one, the client tries the next.
     void set_bearers(std::vector<std::string> tokens) { bearers_ = std::move(tokens); }
 
     /// Queries all nodes and returns the member list of the first one that knows a leader. A member

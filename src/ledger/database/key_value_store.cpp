@@ -377,14 +377,8 @@ void StoreIterator::seek_to_last() {
 void StoreIterator::seek(BytesView key) {
     impl_->iterator->Seek(slice(key));
 }
-void StoreIterator::seek_for_prev(BytesView key) {
-    impl_->iterator->SeekForPrev(slice(key));
-}
 void StoreIterator::next() {
     impl_->iterator->Next();
-}
-void StoreIterator::prev() {
-    impl_->iterator->Prev();
 }
 bool StoreIterator::valid() const {
     return impl_->iterator->Valid();
@@ -536,31 +530,6 @@ StoreResult<bool> KeyValueStore::visit_raw(ColumnId column, BytesView key,
     }
     call(context, view_of(value));
     return true;
-}
-
-StoreResult<std::vector<std::optional<Bytes>>> KeyValueStore::multi_get(
-    ColumnId column, std::span<const BytesView> keys, const StoreSnapshot* snapshot) const {
-    rocksdb::ReadOptions options;
-    options.snapshot =
-        snapshot == nullptr ? nullptr : static_cast<const rocksdb::Snapshot*>(snapshot->handle_);
-    std::vector<rocksdb::Slice> slices;
-    slices.reserve(keys.size());
-    for (const BytesView key : keys) {
-        slices.push_back(slice(key));
-    }
-    std::vector<rocksdb::PinnableSlice> values(keys.size());
-    std::vector<rocksdb::Status> statuses(keys.size());
-    impl_->db->MultiGet(options, impl_->handle(column), keys.size(), slices.data(), values.data(),
-                        statuses.data());
-    std::vector<std::optional<Bytes>> out(keys.size());
-    for (size_t i = 0; i < keys.size(); ++i) {
-        if (statuses[i].ok()) {
-            out[i] = to_bytes(view_of(values[i]));
-        } else if (!statuses[i].IsNotFound()) {
-            return Err(impl_->error(statuses[i], column, keys[i]));
-        }
-    }
-    return out;
 }
 
 StoreIterator KeyValueStore::iterate(ColumnId column, const IterateOptions& options) const {

@@ -156,10 +156,7 @@ class StoreIterator {
     void seek_to_last();
     /// Moves to the first key at or after `key`.
     void seek(BytesView key);
-    /// Moves to the last key at or before `key`.
-    void seek_for_prev(BytesView key);
     void next();
-    void prev();
     /// Returns false if the iterator has moved past either end or has failed; status() tells which.
     [[nodiscard]] bool valid() const;
     /// Returns the current key. This view, like that of value(), is valid until the iterator moves.
@@ -222,10 +219,6 @@ class KeyValueStore {
     }
     [[nodiscard]] StoreResult<bool> contains(ColumnId column, BytesView key,
                                              const StoreSnapshot* snapshot = nullptr) const;
-    /// Returns the values of `keys` in the same order, with an empty optional for each missing key.
-    [[nodiscard]] StoreResult<std::vector<std::optional<Bytes>>> multi_get(
-        ColumnId column, std::span<const BytesView> keys,
-        const StoreSnapshot* snapshot = nullptr) const;
     [[nodiscard]] StoreIterator iterate(ColumnId column, const IterateOptions& options = {}) const;
     [[nodiscard]] std::shared_ptr<const StoreSnapshot> snapshot() const;
 

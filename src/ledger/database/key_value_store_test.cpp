@@ -118,9 +118,6 @@ TEST_F(KeyValueStoreTest, iterates_inside_bounds_in_byte_order) {
     }
     EXPECT_EQ(keys, "bcd");
     EXPECT_TRUE(it.status());
-    it.seek_for_prev(bytes_of("cz"));
-    ASSERT_TRUE(it.valid());
-    EXPECT_EQ(as_text(it.key()), "c");
     it.seek_to_last();
     ASSERT_TRUE(it.valid());
     EXPECT_EQ(as_text(it.value()), "d");
@@ -207,19 +204,6 @@ TEST_F(KeyValueStoreTest, an_uncached_read_takes_no_memory) {
     EXPECT_LT(store->statistics().memory_bytes, limit);
     EXPECT_TRUE(get(*store, BODIES, "a") == large);
     EXPECT_GT(store->statistics().memory_bytes, limit);
-}
-
-TEST_F(KeyValueStoreTest, multi_get_returns_values_in_key_order_given) {
-    const auto store = open();
-    put(*store, STATE, "a", "1");
-    put(*store, STATE, "c", "3");
-    const std::vector<BytesView> keys = {bytes_of("c"), bytes_of("b"), bytes_of("a")};
-    const auto values = store->multi_get(STATE, keys);
-    ASSERT_TRUE(values);
-    ASSERT_EQ(values->size(), 3U);
-    EXPECT_EQ(as_text(*(*values)[0]), "3");
-    EXPECT_FALSE((*values)[1]);
-    EXPECT_EQ(as_text(*(*values)[2]), "1");
 }
 
 TEST_F(KeyValueStoreTest, visits_values_without_a_copy) {

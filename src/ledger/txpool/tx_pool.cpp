@@ -422,16 +422,6 @@ void TxPool::return_proposed(std::span<const Hash> hashes) {
     }
 }
 
-void TxPool::return_all_proposed() {
-    for (auto& [address, account] : accounts_) {
-        for (auto& [nonce, entry] : account.txs) {
-            if (entry.proposed) {
-                set_proposed(entry.tx->hash, false);
-            }
-        }
-    }
-}
-
 // Following the head.
 
 void TxPool::on_committed(std::span<const Hash> hashes, const state::StateDiff& diff,

@@ -71,7 +71,6 @@ class TxPool {
     void mark_proposed(std::span<const Hash> hashes);
     /// Their proposal was lost: they are candidates again, at their old places.
     void return_proposed(std::span<const Hash> hashes);
-    void return_all_proposed();
 
     /// A block became the head: its transactions leave, and so do those that its nonces have
     /// overtaken.

@@ -244,9 +244,6 @@ TEST_F(PoolTest, proposed_ones_are_left_out_and_come_back_to_their_places) {
     EXPECT_EQ(order(), (Order{{2, 0}, {1, 1}}));
     pool->return_proposed(std::vector{first.hash});
     EXPECT_EQ(order(), (Order{{1, 0}, {2, 0}, {1, 1}}));
-    pool->mark_proposed(std::vector{first.hash});
-    pool->return_all_proposed();
-    EXPECT_EQ(order(), (Order{{1, 0}, {2, 0}, {1, 1}}));
 }
 
 TEST_F(PoolTest, committed_ones_leave_and_overtaken_ones_too) {

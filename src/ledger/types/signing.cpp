@@ -51,10 +51,6 @@ std::optional<Address> recover_sender(const Transaction& tx, bool require_low_s)
     return recover_address(signing_hash(tx), {.r = tx.r, .s = tx.s, .y_parity = tx.y_parity});
 }
 
-std::vector<Hash> transaction_hashes(std::span<const Transaction* const> txs) {
-    return hash_many(txs, Purpose::canonical);
-}
-
 std::vector<std::optional<Address>> recover_senders(std::span<const Transaction* const> txs,
                                                     bool require_low_s, SenderHints* hints) {
     const std::vector<Hash> hashes = hash_many(txs, Purpose::signing);

@@ -113,7 +113,6 @@ struct SenderHints {
     size_t spared = 0;  ///< Recoveries.
 };
 /// The same of many, which is faster than one by one: see crypto::recover_many.
-[[nodiscard]] std::vector<Hash> transaction_hashes(std::span<const Transaction* const> txs);
 /// @param hints  Read and written, if not null; they never change the answer.
 [[nodiscard]] std::vector<std::optional<Address>> recover_senders(
     std::span<const Transaction* const> txs, bool require_low_s = true,

@@ -221,11 +221,9 @@ TEST(Transaction, many_senders_and_hashes_are_those_of_each) {
     }
     for (const bool require_low_s : {true, false}) {
         const auto senders = recover_senders(places, require_low_s);
-        const auto hashes = transaction_hashes(places);
         ASSERT_EQ(senders.size(), txs.size());
         for (size_t i = 0; i < txs.size(); ++i) {
             EXPECT_EQ(senders[i], recover_sender(txs[i], require_low_s)) << i;
-            EXPECT_EQ(hashes[i], transaction_hash(txs[i])) << i;
         }
         EXPECT_EQ(senders[0], OWNER);
         EXPECT_EQ(senders[3].has_value(), !require_low_s);
