@@ -42,7 +42,8 @@ class CosignatureTally {
     const Hash leaf_;
     /// The cosigners of each checkpoint, by its text.
     std::map<std::string, std::vector<tlog::Cosigner>> cosigners_;
-    std::map<size_t, std::string> problems_;  ///< By index into the policy's witnesses.
+    /// Why a witness's cosignature was not counted. The key is its index in `policy_.witnesses`.
+    std::map<size_t, std::string> problems_;
 };
 
 }  // namespace otento::sync

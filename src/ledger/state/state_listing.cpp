@@ -275,7 +275,8 @@ class StoredListing final : public StateListing {
     const uint64_t number_;
     const std::span<const LayerPtr> unflushed_;  ///< The unflushed blocks up to `number_`.
     std::map<Hash, Address> addresses_;
-    std::map<Hash, Hash> slot_keys_;  ///< Of the storage area `cached_area_`.
+    /// Maps the hash of a slot's key to the key. It caches only the storage area `cached_area_`.
+    std::map<Hash, Hash> slot_keys_;
     Hash cached_area_;
     bool finds_preimages_ = true;
     bool failed_ = false;
