@@ -14,7 +14,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (const auto servers = haproxy::read_stat(text)) {
         ASSERT(servers->size() <= size);
     }
-    static_cast<void>(cluster_client::parse_node_status(text));
+    if (auto document = jsonrpc::parse(text)) {
+        static_cast<void>(cluster_client::parse_node_status({*std::move(document), 3}));
+    }
     static_cast<void>(machine::from_legacy_json(text));
     if (const auto fleet = machine::from_json(text)) {
         ASSERT(*machine::from_json(machine::to_json(*fleet)) == *fleet);

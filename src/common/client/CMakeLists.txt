@@ -1,3 +1,3 @@
 otento_module(client DEPS net jsonrpc
-  SOURCES transport.cpp http_transport.cpp ipc_transport.cpp
-  TESTS transport_test.cpp)
+  SOURCES call.cpp transport.cpp http_transport.cpp ipc_transport.cpp
+  TESTS call_test.cpp transport_test.cpp)

@@ -1,5 +1,5 @@
-// Helpers for JSON-RPC clients to read the fields of a response and to find one call's result in a
-// batch. A missing or null field reads as empty.
+// Helpers for JSON-RPC clients to read the fields of a response. A missing or null field reads as
+// empty.
 #pragma once
 
 #include <common/base/result.hpp>
@@ -37,24 +37,6 @@ inline std::vector<Value> elements_of(Value object, std::string_view key) {
         }
     }
     return out;
-}
-
-/// Returns the result of the call with this `id` in a batch response. Fails with the server's error
-/// message, or if the response lacks the call.
-inline Result<Value, std::string> result_of(Value responses, std::string_view id) {
-    for (const Value response : responses) {
-        if (text_of(response, "id") != id) {
-            continue;
-        }
-        if (const auto result = response.find("result")) {
-            return *result;
-        }
-        const auto error = response.find("error");
-        return Err(error ? std::string(text_of(*error, "message"))
-                         : "the JSON-RPC response has neither a result nor an error");
-    }
-    return Err(std::string(
-        "the JSON-RPC batch response has no entry for one of the calls in the request"));
 }
 
 }  // namespace otento::jsonrpc

@@ -1,6 +1,5 @@
 #include <fleet/cluster_client/cluster_client.hpp>
 
-#include <common/client/transport.hpp>
 #include <common/jsonrpc/response.hpp>
 
 #include <fmt/format.h>
@@ -11,33 +10,30 @@ namespace otento::cluster_client {
 namespace {
 
 using jsonrpc::number_of;
-using jsonrpc::result_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr std::string_view STATUS_REQUESTS =
-    R"([{"jsonrpc":"2.0","id":1,"method":"otento_members"},)"
-    R"({"jsonrpc":"2.0","id":2,"method":"otento_autopilot"},)"
-    R"({"jsonrpc":"2.0","id":3,"method":"otento_status"}])";
 constexpr uint32_t POLL_TIMEOUT_MS = 3'000;
 constexpr uint32_t CHANGE_TIMEOUT_MS = 30'000;
 
 /// Sends `calls` with the first of `bearers` that the node does not reject.
-Result<std::string, std::string> exchange(const std::string& endpoint,
-                                          const std::vector<std::string>& bearers,
-                                          uint32_t timeout_ms, std::string_view calls) {
+Result<client::BatchResponse, std::string> exchange(const std::string& endpoint,
+                                                    const std::vector<std::string>& bearers,
+                                                    uint32_t timeout_ms,
+                                                    const client::Batch& calls) {
     std::string why = "the fleet has no token for " + endpoint;
     for (const std::string& bearer : bearers) {
         const auto transport = client::open_transport(
             endpoint, {.connect_timeout_ms = 1'000, .timeout_ms = timeout_ms, .bearer = bearer});
-        auto response = transport
-                            ? (*transport)->exchange(calls)
-                            : Result<std::string, client::TransportFailure>(Err(transport.error()));
+        if (!transport) {
+            return Err(transport.error().detail);
+        }
+        auto response = client::batch(**transport, calls);
         if (response) {
             return *std::move(response);
         }
-        why = response.error().detail;
-        if (response.error().error != client::TransportError::refused) {
+        why = response.error().message;
+        if (response.error().transport != client::TransportError::refused) {
             break;
         }
     }
@@ -46,8 +42,10 @@ Result<std::string, std::string> exchange(const std::string& endpoint,
 
 Result<NodeStatus, std::string> request_status(const std::string& endpoint,
                                                const std::vector<std::string>& bearers) {
-    TRY(std::string response, exchange(endpoint, bearers, POLL_TIMEOUT_MS, STATUS_REQUESTS));
-    return parse_node_status(std::move(response));
+    client::Batch calls;
+    calls.add("otento_members").add("otento_autopilot").add("otento_status");
+    TRY(const auto response, exchange(endpoint, bearers, POLL_TIMEOUT_MS, calls));
+    return parse_node_status(response);
 }
 
 bool is_set(Value object, std::string_view key) {
@@ -79,19 +77,19 @@ ClusterView read_etcd_view(Value members, uint64_t own_id) {
 
 }  // namespace
 
-Result<NodeStatus, std::string> parse_node_status(std::string response) {
-    const auto document = jsonrpc::parse(std::move(response));
-    if (!document) {
-        return Err(std::string("the node's response is not valid JSON"));
+Result<NodeStatus, std::string> parse_node_status(const client::BatchResponse& response) {
+    const auto members = response.result(0);
+    const auto autopilot = response.result(1);
+    const auto result = response.result(2);
+    if (!result) {
+        return Err(result.error().message);
     }
-    TRY(const Value status, result_of(document->root(), "3"));
+    const Value status = *result;
     NodeStatus out{.raft_id = number_of<uint64_t>(status, "raftId"),
                    .ready = is_set(status, "ready"),
                    .head = number_of<uint64_t>(status, "number"),
                    .reason = std::string(text_of(status, "reason")),
                    .missing_blocks = number_of<uint64_t>(status, "missingBlocks")};
-    const auto members = result_of(document->root(), "1");
-    const auto autopilot = result_of(document->root(), "2");
     if (members && !autopilot &&
         out.ready) {  // A ready member lacks an autopilot only if etcd orders the blocks.
         out.view = read_etcd_view(*members, out.raft_id);
@@ -161,21 +159,17 @@ Result<void, std::string> ClusterClient::call(const std::vector<std::string>& ur
                                               std::string_view method,
                                               const std::string& parameter) const {
     std::string why = "the fleet has no running node to query";
-    const std::string calls = fmt::format(
-        R"([{{"jsonrpc":"2.0","id":1,"method":"{}","params":[{}]}}])", method, parameter);
     for (const std::string& url : urls) {
-        auto response = exchange(url, bearers_, CHANGE_TIMEOUT_MS, calls);
+        const auto response =
+            exchange(url, bearers_, CHANGE_TIMEOUT_MS, client::Batch().add(method, parameter));
         if (!response) {
             why = response.error();
             continue;
         }
-        const auto document = jsonrpc::parse(*std::move(response));
-        if (!document) {
-            why = "the node's response is not valid JSON";
-            continue;
-        }
         // The node forwarded the call to the leader, so another node would return the same result.
-        TRY_VOID(result_of(document->root(), "1"));
+        if (const auto result = response->result(0); !result) {
+            return Err(result.error().message);
+        }
         return {};
     }
     return Err(std::move(why));

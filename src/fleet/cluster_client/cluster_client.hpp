@@ -2,6 +2,7 @@
 #pragma once
 
 #include <common/base/result.hpp>
+#include <common/client/call.hpp>
 #include <fleet/reconcile/observation.hpp>
 
 #include <map>
@@ -36,7 +37,8 @@ struct NodeStatus {
     uint64_t voters_min = 0;
 };
 /// Parses a node's response to the batch of otento_members, otento_autopilot and otento_status.
-[[nodiscard]] Result<NodeStatus, std::string> parse_node_status(std::string response);
+[[nodiscard]] Result<NodeStatus, std::string> parse_node_status(
+    const client::BatchResponse& response);
 /// Requests the status of the node at `endpoint`, which is a URL, an IPC socket or a data
 /// directory.
 [[nodiscard]] Result<NodeStatus, std::string> query_node(const std::string& endpoint,

@@ -15,8 +15,12 @@ std::string response(std::string_view autopilot) {
            R"(},{"jsonrpc":"2.0","id":3,"result":{"raftId":7,"ready":true}}])";
 }
 
+Result<NodeStatus, std::string> status_of(std::string text) {
+    return parse_node_status({*jsonrpc::parse(std::move(text)), 3});
+}
+
 TEST(ClusterClient, combines_the_results_of_several_methods) {
-    const auto status = parse_node_status(
+    const auto status = status_of(
         response(R"("result":{"decides":1,"members":[{"raftId":1,"voter":true,"gone":false},)"
                  R"({"raftId":7,"voter":false,"gone":true}]})"));
     ASSERT_TRUE(status) << status.error();
@@ -36,22 +40,21 @@ TEST(ClusterClient, combines_the_results_of_several_methods) {
 }
 
 TEST(ClusterClient, ignores_the_member_list_of_a_node_without_a_leader) {
-    const auto status = parse_node_status(response(R"("result":{"decides":null,"members":[]})"));
+    const auto status = status_of(response(R"("result":{"decides":null,"members":[]})"));
     ASSERT_TRUE(status);
     EXPECT_TRUE(status->view.members.empty());
     std::string removed = response(R"("error":{"code":-32000,"message":"is no member"})");
     removed.replace(removed.rfind('7'), 1, "9");  // The node's own ID is not among the members.
-    const auto outside = parse_node_status(removed);
+    const auto outside = status_of(removed);
     ASSERT_TRUE(outside);
     EXPECT_TRUE(outside->view.members.empty());
 }
 
 TEST(ClusterClient, reports_why_a_node_did_not_respond) {
-    EXPECT_EQ(parse_node_status(R"([{"id":3,"error":{"code":-32601,"message":"no such method"}}])")
-                  .error(),
+    EXPECT_EQ(status_of(R"([{"id":3,"error":{"code":-32601,"message":"no such method"}}])").error(),
               "no such method");
-    EXPECT_FALSE(parse_node_status("<html>"));
-    EXPECT_FALSE(parse_node_status("[]"));
+    EXPECT_FALSE(status_of("\"<html>\""));
+    EXPECT_FALSE(status_of("[]"));
     ClusterClient nobody;
     EXPECT_EQ(nobody.poll().error(), "the fleet has no running node to query");
     nobody.set_nodes({"http://127.0.0.1:1"});
@@ -60,8 +63,7 @@ TEST(ClusterClient, reports_why_a_node_did_not_respond) {
 }
 
 TEST(ClusterClient, reads_the_members_of_a_cluster_that_etcd_orders) {
-    const auto status =
-        parse_node_status(response(R"("error":{"code":-32000,"message":"no autopilot"})"));
+    const auto status = status_of(response(R"("error":{"code":-32000,"message":"no autopilot"})"));
     ASSERT_TRUE(status);
     EXPECT_TRUE(status->view.ordered_by_etcd);
     EXPECT_EQ(status->view.leader, 1u);

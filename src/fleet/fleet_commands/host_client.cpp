@@ -3,7 +3,6 @@
 #include <fleet/fleet_commands/wait.hpp>
 
 #include <common/base/printable.hpp>
-#include <common/client/transport.hpp>
 #include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <fleet/machine/control.hpp>
@@ -105,8 +104,9 @@ void print_table(Value status) {
 
 }  // namespace
 
-Result<HostResponse, std::string> call_host(const FleetOptions& options, std::string_view method,
-                                            std::string_view argument, std::string_view option) {
+Result<client::Response, std::string> call_host(const FleetOptions& options,
+                                                std::string_view method, std::string_view argument,
+                                                std::string_view option) {
     const std::string socket = machine::socket_of(options.folder);
     std::error_code error;
     if (!std::filesystem::exists(socket, error)) {
@@ -117,35 +117,23 @@ Result<HostResponse, std::string> call_host(const FleetOptions& options, std::st
     if (!transport) {
         return Err(transport.error().detail);
     }
-    jsonrpc::Writer call;
-    call.begin_object().key("jsonrpc").string("2.0");
-    call.key("id").number(uint64_t{1}).key("method").string(method);
-    call.key("params").begin_array();
-    if (!argument.empty()) {
-        call.string(argument);
+    jsonrpc::Writer params;
+    for (const std::string_view text : {argument, option}) {
+        if (!text.empty()) {
+            params.string(text);
+        }
     }
-    if (!option.empty()) {
-        call.string(option);
-    }
-    call.end_array().end_object();
-    auto response = (*transport)->exchange(call.view());
-    if (!response) {
+    auto response = client::call(**transport, method, params.view());
+    if (!response && response.error().transport) {
         return Err(
             fmt::format("the host process of the fleet in {} does not respond: run 'otento-fleet "
                         "up' to restart it",
                         options.folder));
     }
-    auto document = jsonrpc::parse(*std::move(response));
-    if (!document) {
-        return Err(std::string("the fleet's host process sent a response that is not valid JSON"));
+    if (!response) {
+        return Err(response.error().message);
     }
-    if (const auto failure = document->root().find("error")) {
-        return Err(std::string(text_of(*failure, "message")));
-    }
-    if (!document->root().find("result")) {
-        return Err(std::string("the fleet's host process sent a response without a result"));
-    }
-    return HostResponse{*std::move(document)};
+    return *std::move(response);
 }
 
 void print_json(Value value) {
@@ -157,7 +145,7 @@ void print_json(Value value) {
 Result<void, std::string> show_status(const FleetOptions& options) {
     const bool on_screen = options.watch && !options.json && ::isatty(STDOUT_FILENO) == 1;
     do {
-        TRY(const HostResponse response, call_host(options, "fleet_status"));
+        TRY(const client::Response response, call_host(options, "fleet_status"));
         if (on_screen) {
             fmt::print("\x1b[H\x1b[2J");  // ECMA-48: move the cursor home and clear the screen.
         }

@@ -59,9 +59,9 @@ Done run_node_command(const FleetOptions& options, const NodeCommand& command) {
             "this command takes exactly one node name: 'otento-fleet status' lists the nodes"));
     }
     const std::string node = options.arguments.empty() ? "" : options.arguments[0];
-    TRY(const HostResponse before, call_host(options, "fleet_status"));
+    TRY(const client::Response before, call_host(options, "fleet_status"));
     const uint64_t pid = pid_of(before.result(), node);
-    TRY(const HostResponse response, call_host(options, command.method, node));
+    TRY(const client::Response response, call_host(options, command.method, node));
     if (options.wait) {
         TRY_VOID(wait_for_fleet(options, CHANGE_TIMEOUT_S, [&](Value status) {
             return !command.restarts || pid_of(status, node) != pid;
@@ -140,7 +140,7 @@ Result<std::string, std::string> node_program(const FleetOptions& options) {
 }
 
 Done show_events(const FleetOptions& options) {
-    TRY(const HostResponse response, call_host(options, "fleet_events"));
+    TRY(const client::Response response, call_host(options, "fleet_events"));
     if (options.json) {
         print_json(response.result());
         return {};
@@ -181,7 +181,7 @@ Done upgrade_nodes(const FleetOptions& options) {
             return upgrade_stopped(options, *std::move(fleet), binary);
         }
     }
-    TRY(const HostResponse before, call_host(options, "fleet_status"));
+    TRY(const client::Response before, call_host(options, "fleet_status"));
     if (all_run(before.result(), binary)) {
         fmt::print(stderr,
                    "notice: all nodes already run {}, so none restarts; to upgrade, copy the new "
@@ -193,7 +193,7 @@ Done upgrade_nodes(const FleetOptions& options) {
                    "--timeout and cannot roll back; to enable --timeout and rollback, run "
                    "'otento-fleet down', then 'otento-fleet up'\n");
     }
-    TRY(const HostResponse response,
+    TRY(const client::Response response,
         call_host(options, "fleet_upgrade", binary, std::to_string(options.upgrade_timeout_s)));
     if (options.wait) {
         return wait_for_upgrade(options, binary, elements_of(before.result(), "nodes").size());

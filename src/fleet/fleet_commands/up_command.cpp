@@ -120,7 +120,7 @@ bool has_processes(const Fleet& fleet) {
 
 /// Stops all processes of the fleet, even if its host process was killed. Returns the final status
 /// if a host process responded.
-Result<std::optional<HostResponse>, std::string> stop_all(const FleetOptions& options) {
+Result<std::optional<client::Response>, std::string> stop_all(const FleetOptions& options) {
     auto response = call_host(options, "fleet_down");
     if (response) {
         // Wait for the host process to exit, because it writes fleet.json once more.
@@ -134,7 +134,7 @@ Result<std::optional<HostResponse>, std::string> stop_all(const FleetOptions& op
         return Err(response.error());
     }
     TRY_VOID(machine::Host(options.folder, *std::move(fleet)).end());
-    return std::optional<HostResponse>{};
+    return std::optional<client::Response>{};
 }
 
 /// Deletes the files that a fleet created in `folder`, including the data of removed nodes. Leaves

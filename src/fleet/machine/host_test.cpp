@@ -1,8 +1,7 @@
 // Calls the control API of a real Host whose nodes cannot start, and checks the error codes.
 #include <fleet/machine/host.hpp>
 
-#include <common/client/transport.hpp>
-#include <common/jsonrpc/response.hpp>
+#include <common/client/call.hpp>
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -42,21 +41,14 @@ class HostControlTest : public ::testing::Test {
 
     /// Calls `method` and returns the stable code of its error, or an empty string on success.
     std::string code_of(std::string_view method, std::string_view argument = {}) {
-        const auto response = client::make_ipc_transport(socket_of(folder_), {})
-                                  ->exchange(fmt::format(
-                                      R"({{"jsonrpc":"2.0","id":1,"method":"{}","params":["{}"]}})",
-                                      method, argument));
-        if (!response) {
-            return "no response";
+        const auto response = client::call(*client::make_ipc_transport(socket_of(folder_), {}),
+                                           method, fmt::format(R"("{}")", argument));
+        if (response || response.error().transport) {
+            return response ? "" : "no response";
         }
-        const auto document = jsonrpc::parse(*response);
-        const auto error = document->root().find("error");
-        if (!error) {
-            return "";
-        }
-        EXPECT_EQ(jsonrpc::text_of(*error, "code"), "-32000");
-        EXPECT_NE(jsonrpc::text_of(*error, "message"), "");
-        return std::string(jsonrpc::text_of(error->find("data").value(), "code"));
+        EXPECT_EQ(response.error().code, jsonrpc::SERVER_ERROR);
+        EXPECT_FALSE(response.error().message.contains("without a message"));
+        return response.error().stable_code;
     }
 
     std::string folder_ = ::testing::TempDir() + "otento-host-XXXXXX";

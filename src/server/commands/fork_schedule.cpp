@@ -26,26 +26,20 @@ Result<ForkReport, std::string> call_fork_method(
         TRY(const Hash secret, backend::read_jwt_secret(options.jwt_secret));
         bearer = jwt::make_token(secret, std::time(nullptr));
     }
-    const std::string batch =
-        fmt::format(R"([{{"jsonrpc":"2.0","id":1,"method":"{}","params":[{}]}}])", method, params);
-    TRY(const BatchResponse response, call_node(endpoint, batch, FORK_CALL_TIMEOUT_MS, bearer));
-    const auto result = jsonrpc::result_of(response.document.root(), "1");
-    if (result) {
+    TRY(const auto node, open_node(endpoint, FORK_CALL_TIMEOUT_MS, bearer));
+    const auto response = client::call(*node, method, params);
+    if (response) {
         jsonrpc::Writer json;
-        copy_value(*result, json);
-        return ForkReport{.text = describe(*result), .json = json.take()};
+        copy_value(response->result(), json);
+        return ForkReport{.text = describe(response->result()), .json = json.take()};
     }
     std::string_view advice;
-    for (const jsonrpc::Value item : response.document.root()) {
-        const auto error = item.find("error");
-        const auto data = error ? error->find("data") : std::nullopt;
-        if (data && jsonrpc::text_of(*data, "code") == "OPERATOR_TOKEN_REQUIRED") {
-            advice = "; give the operator secret with --jwtsecret FILE, or use the IPC socket";
-        } else if (error && jsonrpc::text_of(*error, "code") == "-32601") {
-            advice = "; the node must have this release, and its --http.api must include otento";
-        }
+    if (response.error().stable_code == "OPERATOR_TOKEN_REQUIRED") {
+        advice = "; give the operator secret with --jwtsecret FILE, or use the IPC socket";
+    } else if (response.error().code == jsonrpc::METHOD_NOT_FOUND) {
+        advice = "; the node must have this release, and its --http.api must include otento";
     }
-    return Err(fmt::format("{}: {}{}", response.endpoint, result.error(), advice));
+    return call_failure(*node, response.error(), advice);
 }
 
 std::string change_name(jsonrpc::Value change) {

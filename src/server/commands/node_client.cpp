@@ -1,7 +1,6 @@
 #include <server/commands/node_client.hpp>
 
 #include <common/base/printable.hpp>
-#include <common/client/transport.hpp>
 #include <server/datadir/datadir.hpp>
 
 #include <fmt/core.h>
@@ -18,23 +17,21 @@ Result<std::string, std::string> endpoint_of(const config::CommandLine& line) {
     return datadir::ipc_path(line.options);
 }
 
-Result<BatchResponse, std::string> call_node(const std::string& endpoint, std::string_view batch,
-                                             uint32_t timeout_ms, const std::string& bearer) {
+Result<std::unique_ptr<client::Transport>, std::string> open_node(const std::string& endpoint,
+                                                                  uint32_t timeout_ms,
+                                                                  const std::string& bearer) {
     auto transport = client::open_transport(
         endpoint, {.timeout_ms = timeout_ms, .bearer = bearer, .accepts_stale = true});
     if (!transport) {
         return Err(transport.error().detail);
     }
-    auto response = (*transport)->exchange(batch);
-    if (!response) {
-        return Err(response.error().detail);
-    }
-    auto parsed = jsonrpc::parse(*std::move(response));
-    if (!parsed) {
-        return Err(fmt::format("{}: {}", (*transport)->endpoint(), to_string(parsed.error())));
-    }
-    return BatchResponse{.document = *std::move(parsed),
-                         .endpoint = std::string((*transport)->endpoint())};
+    return *std::move(transport);
+}
+
+Err<std::string> call_failure(const client::Transport& node, const client::CallError& error,
+                              std::string_view advice) {
+    return Err(error.responded() ? fmt::format("{}: {}{}", node.endpoint(), error.message, advice)
+                                 : error.message);
 }
 
 std::string printable_field(jsonrpc::Value object, std::string_view key) {

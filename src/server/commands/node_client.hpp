@@ -1,6 +1,7 @@
 // Sends a subcommand's JSON-RPC requests to a running node.
 #pragma once
 
+#include <common/client/call.hpp>
 #include <common/jsonrpc/response.hpp>
 #include <common/jsonrpc/writer.hpp>
 #include <ledger/config/command_line.hpp>
@@ -12,17 +13,14 @@ namespace otento::commands {
 /// Returns the endpoint on the command line, or else the IPC socket in the data directory.
 [[nodiscard]] Result<std::string, std::string> endpoint_of(const config::CommandLine& line);
 
-/// A node's response to a batch of JSON-RPC requests.
-struct BatchResponse {
-    jsonrpc::Document document;
-    std::string endpoint;  ///< The node's endpoint; a full URL if the user gave HOST:PORT.
-};
+/// Returns a transport to a node that responds from its own chain, even without a majority.
+[[nodiscard]] Result<std::unique_ptr<client::Transport>, std::string> open_node(
+    const std::string& endpoint, uint32_t timeout_ms, const std::string& bearer = {});
 
-/// Sends a batch of JSON-RPC requests to a node, and returns the parsed response.
-[[nodiscard]] Result<BatchResponse, std::string> call_node(const std::string& endpoint,
-                                                           std::string_view batch,
-                                                           uint32_t timeout_ms,
-                                                           const std::string& bearer = {});
+/// Returns the message for a failed call. It ends with `advice` if the node responded.
+[[nodiscard]] Err<std::string> call_failure(const client::Transport& node,
+                                            const client::CallError& error,
+                                            std::string_view advice = {});
 
 /// Returns the text of a JSON field with control characters escaped, so that it is safe to print.
 [[nodiscard]] std::string printable_field(jsonrpc::Value object, std::string_view key);

@@ -14,9 +14,6 @@ using jsonrpc::elements_of;
 using jsonrpc::text_of;
 using jsonrpc::Value;
 
-constexpr std::string_view PERMISSIONS_REQUEST =
-    R"([{"jsonrpc":"2.0","id":1,"method":"otento_permissions"}])";
-
 std::string format_organisation(Value all, Value organisation) {
     const std::string_view name = text_of(organisation, "fullOrgId");
     std::string out =
@@ -81,14 +78,14 @@ std::string format_permissions(jsonrpc::Value permissions, const std::string& en
 }
 
 Result<std::string, std::string> fetch_permissions(const std::string& endpoint) {
-    TRY(const BatchResponse response, call_node(endpoint, PERMISSIONS_REQUEST, 30'000));
-    const auto permissions = jsonrpc::result_of(response.document.root(), "1");
-    if (!permissions) {
-        return Err(fmt::format(
-            "{}: {}; if the endpoint is an HTTP URL, the node's --http.api must include otento",
-            response.endpoint, permissions.error()));
+    TRY(const auto node, open_node(endpoint, 30'000));
+    const auto response = client::call(*node, "otento_permissions");
+    if (!response) {
+        return call_failure(
+            *node, response.error(),
+            "; if the endpoint is an HTTP URL, the node's --http.api must include otento");
     }
-    return format_permissions(*permissions, endpoint);
+    return format_permissions(response->result(), endpoint);
 }
 
 }  // namespace otento::commands

@@ -10,10 +10,6 @@ namespace otento::commands {
 
 namespace {
 
-constexpr std::string_view STATUS_REQUESTS =
-    R"([{"jsonrpc":"2.0","id":1,"method":"otento_status"},)"
-    R"({"jsonrpc":"2.0","id":2,"method":"raft_cluster"}])";
-
 std::string member_table(jsonrpc::Value members) {
     if (members.size() == 0) {
         return {};
@@ -54,15 +50,19 @@ StatusReport format_status(jsonrpc::Value status, jsonrpc::Value members) {
 }
 
 Result<StatusReport, std::string> fetch_status(const std::string& endpoint) {
-    TRY(const BatchResponse response, call_node(endpoint, STATUS_REQUESTS, 5'000));
-    const auto status = jsonrpc::result_of(response.document.root(), "1");
-    if (!status) {
-        return Err(
-            fmt::format("{}: {}; if the endpoint is an HTTP URL, the node's --http.api must "
-                        "include otento; its data directory always works as the endpoint",
-                        response.endpoint, status.error()));
+    TRY(const auto node, open_node(endpoint, 5'000));
+    const auto response =
+        client::batch(*node, client::Batch().add("otento_status").add("raft_cluster"));
+    if (!response) {
+        return call_failure(*node, response.error());
     }
-    const auto members = jsonrpc::result_of(response.document.root(), "2");
+    const auto status = response->result(0);
+    if (!status) {
+        return call_failure(*node, status.error(),
+                            "; if the endpoint is an HTTP URL, the node's --http.api must "
+                            "include otento; its data directory always works as the endpoint");
+    }
+    const auto members = response->result(1);
     if (members) {
         return format_status(*status, *members);
     }
@@ -70,7 +70,7 @@ Result<StatusReport, std::string> fetch_status(const std::string& endpoint) {
     StatusReport out = format_status(*status, none->root());
     out.text +=
         fmt::format("The members are not shown, because the node's --http.api lacks raft: {}\n",
-                    printable(members.error()));
+                    printable(members.error().message));
     return out;
 }
 

@@ -22,34 +22,25 @@ std::string json_string(std::string_view text) {
 }  // namespace
 
 ToolResult<jsonrpc::Value> NodeClient::call(std::string_view method, std::string_view params) {
-    rejection_.clear();
-    auto text = transport_->exchange(
-        fmt::format(R"({{"jsonrpc":"2.0","id":1,"method":"{}","params":[{}]}})", method, params));
-    if (!text) {
+    auto response = client::call(*transport_, method, params);
+    rejection_ = response ? "" : response.error().stable_code;
+    if (response && response->result().is_object()) {
+        return response_.emplace(*std::move(response)).result();
+    }
+    if (!response && response.error().transport) {
         return Err(ToolError{
-            .code = ATTEST_NODE_UNAVAILABLE, .text = text.error().detail, .temporary = true});
+            .code = ATTEST_NODE_UNAVAILABLE, .text = response.error().message, .temporary = true});
     }
-    auto document = jsonrpc::parse(*std::move(text));
-    if (!document) {
+    if (response || response.error().kind != client::CallError::Kind::rejected) {
         return invalid_response(method);
     }
-    const jsonrpc::Value root = response_.emplace(*std::move(document)).root();
-    if (const auto result = root.find("result"); result && result->is_object()) {
-        return *result;
-    }
-    const auto error = root.find("error");
-    if (!error) {
-        return invalid_response(method);
-    }
-    const auto data = error->find("data");
-    rejection_ = data ? text_of(*data, "code") : "";
-    const bool method_off = text_of(*error, "code") == "-32601";
+    const bool method_off = response.error().code == jsonrpc::METHOD_NOT_FOUND;
     return Err(ToolError{
         .code = rejection_ == "CHECKPOINT_MISMATCH"     ? ATTEST_MEMBER_CONFLICT
                 : rejection_ == "TRANSACTION_NOT_FOUND" ? ATTEST_UNKNOWN_TRANSACTION
                                                         : ATTEST_NODE_UNAVAILABLE,
         .text = fmt::format("{} rejected {}: {}{}", endpoint(), method,
-                            printable(text_of(*error, "message")),
+                            printable(response.error().message),
                             method_off ? "; the node's --http.api must include otento" : ""),
         .temporary = rejection_ == "NOT_ATTESTED_YET" || rejection_ == "TREE_NOT_READY" ||
                      rejection_ == "BEYOND_HEAD"});

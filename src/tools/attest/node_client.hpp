@@ -1,8 +1,7 @@
 // Calls the attestation methods of one node (docs/reference/attestation-formats.md).
 #pragma once
 
-#include <common/client/transport.hpp>
-#include <common/jsonrpc/json.hpp>
+#include <common/client/call.hpp>
 #include <common/tlog/note.hpp>
 #include <tools/tool_error/tool_error.hpp>
 
@@ -58,7 +57,7 @@ class NodeClient {
     [[nodiscard]] Err<ToolError> invalid_response(std::string_view method) const;
 
     std::unique_ptr<client::Transport> transport_;
-    std::optional<jsonrpc::Document> response_;
+    std::optional<client::Response> response_;
     std::string rejection_;
 };
 

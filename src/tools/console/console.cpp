@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/base/printable.hpp>
+#include <common/client/call.hpp>
 #include <common/crypto/keccak.hpp>
 #include <tools/console/prelude.hpp>
 
@@ -197,10 +198,9 @@ NativeAnswer Console::read_file(const std::string& path) const {
 }
 
 Result<void, std::string> Console::connect() {
-    auto answer =
-        transport_->exchange(R"({"jsonrpc":"2.0","id":0,"method":"rpc_modules","params":[]})");
-    if (!answer) {
-        return Err(answer.error().detail);
+    const auto modules = client::call(*transport_, "rpc_modules");
+    if (!modules && modules.error().transport) {
+        return Err(modules.error().message);
     }
     const Evaluation added = engine_->call_internal("addModules", "");
     return added.failed ? Result<void, std::string>(Err(added.text)) : Result<void, std::string>();

@@ -11,11 +11,9 @@
 namespace otento::follow {
 namespace {
 
-using jsonrpc::Document;
+using client::CallError;
 using jsonrpc::Value;
 
-constexpr int64_t METHOD_NOT_FOUND = -32601;
-constexpr int64_t INVALID_PARAMS = -32602;
 /// A block of 38 000 transfers (800 million gas) has 1.4 million values; a batch that has more is
 /// asked for in smaller ones.
 constexpr jsonrpc::ParseLimits LIMITS{
@@ -31,32 +29,16 @@ SourceFailure wrong(uint64_t number, std::string_view text) {
             .number = number};
 }
 
-std::string call_text(uint64_t id, std::string_view method, std::string_view params) {
-    return fmt::format(R"({{"jsonrpc":"2.0","id":{},"method":"{}","params":{}}})", id, method,
-                       params);
-}
-
-/// Message of an answer's error; empty if it has none.
-std::string error_text(Value answer) {
-    const auto error = answer.find("error");
-    if (!error || !error->is_object()) {
-        return {};
-    }
-    const auto message = error->find("message");
-    return message && !message->text().empty()
-               ? std::string(message->text())
-               : "the node returned a JSON-RPC error without a message";
-}
-
-bool has_code(Value answer, int64_t wanted) {
-    const auto error = answer.find("error");
-    const auto code = error ? error->find("code") : std::nullopt;
-    return code && code->text() == std::to_string(wanted);
-}
-
-/// Newer nodes say -32601; geth 1.8 says the same with other words.
-bool is_method_off(Value answer) {
-    return has_code(answer, METHOD_NOT_FOUND);
+/// Converts the error of a call to which the source sent no usable response.
+SourceFailure unanswered(const CallError& error) {
+    using client::TransportError;
+    const bool too_much = error.kind == CallError::Kind::too_large ||
+                          error.transport == TransportError::too_large ||
+                          error.transport == TransportError::timed_out;
+    return {.error = error.transport == TransportError::bad_endpoint ? SourceError::refused
+                     : too_much                                      ? SourceError::too_much
+                                                                     : SourceError::unreachable,
+            .text = error.message};
 }
 
 std::optional<Hash> hash_member(Value object, const char* name) {
@@ -66,12 +48,11 @@ std::optional<Hash> hash_member(Value object, const char* name) {
     return hash ? std::optional(*hash) : std::nullopt;
 }
 
-std::optional<uint64_t> count_member(Value object, const char* name) {
-    const auto member = object.find(name);
-    if (!member) {
+std::optional<uint64_t> count_of(std::optional<Value> value) {
+    if (!value) {
         return std::nullopt;
     }
-    const auto number = jsonrpc::decode_quantity64(*member);
+    const auto number = jsonrpc::decode_quantity64(*value);
     return number ? std::optional(*number) : std::nullopt;
 }
 
@@ -91,54 +72,32 @@ std::string_view Source::way() const noexcept {
     return "";
 }
 
-Result<Document, SourceFailure> Source::exchange(const std::string& body) {
-    auto answer = transport_->exchange(body);
-    if (!answer) {
-        using client::TransportError;
-        const TransportError error = answer.error().error;
-        const SourceError kind =
-            error == TransportError::bad_endpoint ? SourceError::refused
-            : error == TransportError::too_large || error == TransportError::timed_out
-                ? SourceError::too_much
-                : SourceError::unreachable;
-        return Err(SourceFailure{.error = kind, .text = answer.error().detail});
+Result<std::optional<client::Response>, SourceFailure> Source::ask(std::string_view method,
+                                                                   std::string_view params) {
+    auto response = client::call(*transport_, method, params, LIMITS);
+    if (response) {
+        return std::optional(*std::move(response));
     }
-    auto document = jsonrpc::parse(*std::move(answer), LIMITS);
-    if (!document) {
-        const bool malformed = document.error() == jsonrpc::ParseError::malformed;
-        return Err(
-            SourceFailure{.error = malformed ? SourceError::unreachable : SourceError::too_much,
-                          .text = fmt::format("{}: cannot parse the JSON-RPC response: {}",
-                                              endpoint(), to_string(document.error()))});
+    const CallError& error = response.error();
+    if (error.code == jsonrpc::METHOD_NOT_FOUND) {
+        return std::optional<client::Response>();
     }
-    return *std::move(document);
-}
-
-Result<std::optional<Document>, SourceFailure> Source::ask(std::string_view method,
-                                                           std::string_view params) {
-    TRY(auto document, exchange(call_text(1, method, params)));
-    if (is_method_off(document.root())) {
-        return std::optional<Document>();
+    if (!error.responded()) {
+        return Err(unanswered(error));
     }
-    if (const std::string text = error_text(document.root()); !text.empty()) {
-        return Err(refused(fmt::format("{}: {}: {}", endpoint(), method, text)));
-    }
-    if (!document.root().find("result")) {
-        return Err(SourceFailure{
-            .error = SourceError::unreachable,
-            .text = fmt::format("{}: the response to {} has neither a result nor an error",
-                                endpoint(), method)});
-    }
-    return std::optional(std::move(document));
+    return Err(SourceFailure{.error = error.kind == CallError::Kind::rejected
+                                          ? SourceError::refused
+                                          : SourceError::unreachable,
+                             .text = fmt::format("{}: {}: {}", endpoint(), method, error.message)});
 }
 
 Result<uint64_t, SourceFailure> Source::head_number() {
-    TRY(const auto document, ask("eth_blockNumber", "[]"));
+    TRY(const auto document, ask("eth_blockNumber"));
     if (!document) {
         return Err(refused(fmt::format(
             "{} does not serve the eth RPC module; enable it on that node", endpoint())));
     }
-    const auto number = count_member(document->root(), "result");
+    const auto number = count_of(document->result());
     if (!number) {
         return Err(refused(fmt::format("{}: eth_blockNumber did not return a number", endpoint())));
     }
@@ -147,28 +106,32 @@ Result<uint64_t, SourceFailure> Source::head_number() {
 
 Result<std::optional<uint64_t>, SourceFailure> Source::await_head(uint64_t number,
                                                                   uint32_t wait_ms) {
-    TRY(const auto document,
-        exchange(call_text(1, "otento_awaitBlock",
-                           fmt::format(R"(["{}",{}])", to_quantity(number), wait_ms))));
-    const Value answer = document.root();
-    const auto head = count_member(answer, "result");
+    const auto response =
+        client::call(*transport_, "otento_awaitBlock",
+                     fmt::format(R"("{}",{})", to_quantity(number), wait_ms), LIMITS);
+    if (!response && !response.error().responded()) {
+        return Err(unanswered(response.error()));
+    }
+    const auto head = response ? count_of(response->result()) : std::nullopt;
+    const int code = response ? 0 : response.error().code;
     // Older nodes refuse the second parameter.
-    if (!head && !is_method_off(answer) && !has_code(answer, INVALID_PARAMS)) {
-        return Err(SourceFailure{
-            .error = SourceError::unreachable,
-            .text = fmt::format("{}: otento_awaitBlock: {}", endpoint(), error_text(answer))});
+    if (!head && code != jsonrpc::METHOD_NOT_FOUND && code != jsonrpc::INVALID_PARAMS) {
+        return Err(SourceFailure{.error = SourceError::unreachable,
+                                 .text = fmt::format("{}: otento_awaitBlock: {}", endpoint(),
+                                                     response ? "the result is not a number"
+                                                              : response.error().message)});
     }
     return head;
 }
 
 Result<std::optional<SourceHead>, SourceFailure> Source::header(uint64_t number) {
     TRY(const auto document,
-        ask("eth_getBlockByNumber", fmt::format(R"(["{}",false])", to_quantity(number))));
+        ask("eth_getBlockByNumber", fmt::format(R"("{}",false)", to_quantity(number))));
     if (!document) {
         return Err(refused(fmt::format(
             "{} does not serve the eth RPC module; enable it on that node", endpoint())));
     }
-    const Value block = *document->root().find("result");
+    const Value block = document->result();
     if (block.is_null()) {
         return std::optional<SourceHead>();
     }
@@ -188,12 +151,11 @@ void Source::choose_way(uint64_t number) {
         std::string params;
     };
     const Choice choices[] = {
-        {Way::block_rlp, "debug_getBlockRlp", fmt::format("[{}]", number)},
-        {Way::raw_block, "debug_getRawBlock", fmt::format(R"(["{}"])", to_quantity(number))}};
+        {Way::block_rlp, "debug_getBlockRlp", std::to_string(number)},
+        {Way::raw_block, "debug_getRawBlock", fmt::format(R"("{}")", to_quantity(number))}};
     for (const Choice& choice : choices) {
-        const auto document = exchange(call_text(1, choice.method, choice.params));
-        const auto result = document ? document->root().find("result") : std::nullopt;
-        if (result && result->is_string() && result->text().size() > 2) {
+        const auto response = client::call(*transport_, choice.method, choice.params, LIMITS);
+        if (response && response->result().is_string() && response->result().text().size() > 2) {
             way_ = choice.way;
             return;
         }
@@ -201,38 +163,30 @@ void Source::choose_way(uint64_t number) {
     way_ = Way::rebuild;
 }
 
-std::string Source::batch(uint64_t first, size_t count) const {
-    std::string out = "[";
-    for (size_t i = 0; i < count; ++i) {
-        const uint64_t number = first + i;
-        out += i == 0 ? "" : ",";
-        const bool full = way_ == Way::rebuild;
-        out += call_text(2 * i, "eth_getBlockByNumber",
-                         fmt::format(R"(["{}",{}])", to_quantity(number), full));
+client::Batch Source::batch(uint64_t first, size_t count) const {
+    client::Batch out;
+    for (uint64_t number = first; number < first + count; ++number) {
+        out.add("eth_getBlockByNumber",
+                fmt::format(R"("{}",{})", to_quantity(number), way_ == Way::rebuild));
         if (way_ == Way::block_rlp) {
-            out += "," + call_text(2 * i + 1, "debug_getBlockRlp", fmt::format("[{}]", number));
+            out.add("debug_getBlockRlp", std::to_string(number));
         } else if (way_ == Way::raw_block) {
-            out += "," + call_text(2 * i + 1, "debug_getRawBlock",
-                                   fmt::format(R"(["{}"])", to_quantity(number)));
+            out.add("debug_getRawBlock", fmt::format(R"("{}")", to_quantity(number)));
         }
     }
-    return out + "]";
+    return out;
 }
 
-Result<SourceBlock, SourceFailure> Source::read_block(
-    uint64_t number, const std::vector<std::optional<Value>>& answers, size_t at) const {
-    const auto result_of = [&](size_t id) -> std::optional<Value> {
-        return answers[id] ? answers[id]->find("result") : std::nullopt;
-    };
-    const auto named = result_of(2 * at);
+Result<SourceBlock, SourceFailure> Source::read_block(uint64_t number,
+                                                      const client::BatchResponse& answers,
+                                                      size_t at) const {
+    const auto named = answers.result(way_ == Way::rebuild ? at : 2 * at);
     if (!named || named->is_null()) {
-        const std::string text = answers[2 * at]
-                                     ? error_text(*answers[2 * at])
-                                     : "the JSON-RPC batch response has no entry for this block";
         return Err(SourceFailure{
             .error = SourceError::unreachable,
-            .text = fmt::format("{} did not return block {}: {}", endpoint(), number,
-                                text.empty() ? "the node does not have this block" : text)});
+            .text =
+                fmt::format("{} did not return block {}: {}", endpoint(), number,
+                            named ? "the node does not have this block" : named.error().message)});
     }
     SourceBlock out;
     const auto hash = hash_member(*named, "hash");
@@ -248,10 +202,10 @@ Result<SourceBlock, SourceFailure> Source::read_block(
         out.encoded = std::make_shared<const Bytes>(*std::move(encoded));
         return out;
     }
-    const auto raw = result_of(2 * at + 1);
+    const auto raw = answers.result(2 * at + 1);
     auto bytes = raw ? from_hex(raw->text()) : std::nullopt;
     if (!bytes || bytes->empty()) {
-        const std::string text = answers[2 * at + 1] ? error_text(*answers[2 * at + 1]) : "";
+        const std::string text = raw ? "" : raw.error().message;
         return Err(
             SourceFailure{.error = SourceError::unreachable,
                           .text = fmt::format("{} did not return the RLP encoding of block {}: {}",
@@ -265,30 +219,18 @@ Result<std::vector<SourceBlock>, SourceFailure> Source::blocks(uint64_t first, s
     if (way_ == Way::unknown) {
         choose_way(first);
     }
-    const auto document = exchange(batch(first, count));
-    if (!document) {
+    const auto answers = client::batch(*transport_, batch(first, count), LIMITS);
+    if (!answers && answers.error().responded()) {
+        return Err(refused(fmt::format("{} does not support JSON-RPC batch requests: {}",
+                                       endpoint(), answers.error().message)));
+    }
+    if (!answers) {
         way_ = Way::unknown;  // What comes back may be another node, with other modules.
-        return Err(document.error());
-    }
-    if (!document->root().is_array()) {
-        const std::string text = error_text(document->root());
-        return Err(refused(
-            fmt::format("{} does not support JSON-RPC batch requests: {}", endpoint(), text)));
-    }
-    std::vector<std::optional<Value>> answers(2 * count);
-    for (const Value answer : document->root()) {
-        const auto id = answer.find("id");
-        size_t at = answers.size();
-        if (id && id->text().size() < 10) {
-            at = static_cast<size_t>(std::atoi(std::string(id->text()).c_str()));
-        }
-        if (at < answers.size()) {
-            answers[at] = answer;
-        }
+        return Err(unanswered(answers.error()));
     }
     std::vector<SourceBlock> out;
     for (size_t i = 0; i < count; ++i) {
-        auto block = read_block(first + i, answers, i);
+        auto block = read_block(first + i, *answers, i);
         if (!block && i == 0) {
             return Err(std::move(block).error());
         }
@@ -301,13 +243,13 @@ Result<std::vector<SourceBlock>, SourceFailure> Source::blocks(uint64_t first, s
 }
 
 Result<std::optional<uint64_t>, SourceFailure> Source::waiting_transactions() {
-    TRY(const auto document, ask("txpool_status", "[]"));
+    TRY(const auto document, ask("txpool_status"));
     if (!document) {
         return std::optional<uint64_t>();
     }
-    const Value status = *document->root().find("result");
-    const auto pending = count_member(status, "pending");
-    const auto queued = count_member(status, "queued");
+    const Value status = document->result();
+    const auto pending = count_of(status.find("pending"));
+    const auto queued = count_of(status.find("queued"));
     if (!pending || !queued) {
         return std::optional<uint64_t>();
     }
@@ -316,11 +258,11 @@ Result<std::optional<uint64_t>, SourceFailure> Source::waiting_transactions() {
 
 Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> Source::members() {
     using Keys = std::vector<FixedBytes<64>>;
-    TRY(auto document, ask("raft_cluster", "[]"));
-    auto list = document ? document->root().find("result") : std::nullopt;
+    TRY(auto document, ask("raft_cluster"));
+    auto list = document ? std::optional(document->result()) : std::nullopt;
     if (!document) {  // Most nodes do not serve the raft module over HTTP.
-        TRY(document, ask("otento_members", "[]"));
-        list = document ? document->root().find("result")->find("members") : std::nullopt;
+        TRY(document, ask("otento_members"));
+        list = document ? document->result().find("members") : std::nullopt;
     }
     if (!list || !list->is_array()) {
         return std::optional<Keys>();
@@ -336,7 +278,7 @@ Result<std::optional<std::vector<FixedBytes<64>>>, SourceFailure> Source::member
 }
 
 Result<SourceIdentity, SourceFailure> Source::identity() {
-    const auto document = ask("otento_status", "[]");
+    const auto document = ask("otento_status");
     // A proxy or a client role may deny this method and still allow reading blocks.
     if (!document && document.error().error != SourceError::refused) {
         return Err(document.error());
@@ -345,7 +287,7 @@ Result<SourceIdentity, SourceFailure> Source::identity() {
     if (!document || !*document) {
         return out;
     }
-    const Value status = *(*document)->root().find("result");
+    const Value status = (*document)->result();
     if (const auto field = status.find("generation")) {
         const auto number = jsonrpc::decode_number64(*field, "");
         out.generation = number ? std::optional(*number) : std::nullopt;
@@ -369,15 +311,14 @@ Result<sources::LedgerIdentity, SourceFailure> Source::ledger() {
     if (!first) {
         return Err(SourceFailure{.text = endpoint() + " has no genesis block yet"});
     }
-    const auto document = ask("eth_chainId", "[]");
+    const auto document = ask("eth_chainId");
     // geth rejects the request until the chain has reached EIP-155.
     if (!document && document.error().error != SourceError::refused) {
         return Err(document.error());
     }
     sources::LedgerIdentity out{.genesis = first->hash};
     if (document && *document) {
-        out.chain_id =
-            jsonrpc::decode_number64(*(*document)->root().find("result"), "").value_or(0);
+        out.chain_id = jsonrpc::decode_number64((*document)->result(), "").value_or(0);
     }
     return out;
 }
@@ -386,11 +327,11 @@ Result<std::optional<std::string>, SourceFailure> Source::genesis_document() {
     constexpr uint64_t BYTES_MAX = uint64_t{1} << 30;
     std::string out;
     for (uint64_t size = 1; out.size() < size;) {
-        TRY(const auto document, ask("otento_genesis", fmt::format("[{}]", out.size())));
+        TRY(const auto document, ask("otento_genesis", std::to_string(out.size())));
         if (!document) {
             return std::optional<std::string>();
         }
-        const Value piece = *document->root().find("result");
+        const Value piece = document->result();
         const auto data = piece.find("data");
         const auto bytes = data ? from_hex(data->text()) : std::nullopt;
         const auto whole = piece.find("size");
@@ -410,15 +351,15 @@ Result<SnapshotPage, SourceFailure> Source::snapshot_page(uint64_t number,
                                                           const std::optional<Bytes>& cursor) {
     const std::string after = cursor ? fmt::format(",\"{}\"", to_hex0x(*cursor)) : "";
     TRY(const auto document,
-        ask("otento_getSnapshotPage", fmt::format("[\"{}\"{}]", to_quantity(number), after)));
+        ask("otento_getSnapshotPage", fmt::format("\"{}\"{}", to_quantity(number), after)));
     if (!document) {
         return Err(refused(fmt::format(
             "{} does not serve otento_getSnapshotPage; add otento to its --http.api, or upgrade it",
             endpoint())));
     }
-    const auto result = document->root().find("result");
+    const Value result = document->result();
     const auto hex_field = [&result](std::string_view key) {
-        const auto field = result ? result->find(key) : std::nullopt;
+        const auto field = result.find(key);
         return field && field->is_string() ? from_hex(field->text()) : std::nullopt;
     };
     auto data = hex_field("data");
@@ -427,8 +368,8 @@ Result<SnapshotPage, SourceFailure> Source::snapshot_page(uint64_t number,
     }
     return SnapshotPage{.data = *std::move(data),
                         .next = hex_field("next"),
-                        .fork = std::string(jsonrpc::text_of(*result, "fork")),
-                        .rule_changes = jsonrpc::number_of<uint64_t>(*result, "ruleChanges")};
+                        .fork = std::string(jsonrpc::text_of(result, "fork")),
+                        .rule_changes = jsonrpc::number_of<uint64_t>(result, "ruleChanges")};
 }
 
 }  // namespace otento::follow

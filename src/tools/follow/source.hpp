@@ -2,8 +2,7 @@
 #pragma once
 
 #include <common/base/bytes.hpp>
-#include <common/client/transport.hpp>
-#include <common/jsonrpc/json.hpp>
+#include <common/client/call.hpp>
 #include <common/sources/source_check.hpp>
 #include <tools/follow/error_codes.hpp>
 
@@ -101,15 +100,13 @@ class Source {
   private:
     enum class Way { unknown, block_rlp, raw_block, rebuild };
 
-    [[nodiscard]] Result<jsonrpc::Document, SourceFailure> exchange(const std::string& body);
     /// The result of a call that must succeed; empty where the method is off.
-    [[nodiscard]] Result<std::optional<jsonrpc::Document>, SourceFailure> ask(
-        std::string_view method, std::string_view params);
+    [[nodiscard]] Result<std::optional<client::Response>, SourceFailure> ask(
+        std::string_view method, std::string_view params = {});
     void choose_way(uint64_t number);
-    [[nodiscard]] std::string batch(uint64_t first, size_t count) const;
+    [[nodiscard]] client::Batch batch(uint64_t first, size_t count) const;
     [[nodiscard]] Result<SourceBlock, SourceFailure> read_block(
-        uint64_t number, const std::vector<std::optional<jsonrpc::Value>>& answers,
-        size_t at) const;
+        uint64_t number, const client::BatchResponse& answers, size_t at) const;
 
     std::unique_ptr<client::Transport> transport_;
     Way way_ = Way::unknown;
