@@ -1,7 +1,7 @@
 # The company coin and its wallet. These modules reach a node only through JSON-RPC.
+add_subdirectory(messages)
 add_subdirectory(money)
 add_subdirectory(table)
-add_subdirectory(translation)
 add_subdirectory(sql)
 add_subdirectory(coin)
 add_subdirectory(custody)

@@ -3,8 +3,6 @@
 #include <common/base/assert.hpp>
 #include <wallet/api/slack_text.hpp>
 #include <wallet/payments/user_text.hpp>
-#include <wallet/translation/catalog.hpp>
-#include <wallet/translation/responses.hpp>
 
 #include <cstdint>
 

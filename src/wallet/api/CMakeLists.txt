@@ -1,6 +1,6 @@
 otento_page(page_files wallet api)
 otento_module(api
-  DEPS cli identity payments translation
+  DEPS cli identity payments
   LIBS fmt::fmt
   SOURCES access.cpp admin_handlers.cpp approval_handlers.cpp audit_handlers.cpp chat_handlers.cpp context.cpp
     csv_handlers.cpp payroll_handlers.cpp dispatch.cpp errors.cpp history_handlers.cpp login.cpp openapi.cpp payment_handlers.cpp routes.cpp

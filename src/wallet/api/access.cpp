@@ -10,8 +10,6 @@
 namespace otento::api {
 namespace {
 
-using payments::Error;
-using payments::Outcome;
 using payments::RejectionReason;
 using payments::Role;
 using payments::Session;
@@ -48,13 +46,12 @@ Outcome<std::optional<Session>> authenticate_provider_token(Context& context,
     const auto identity = context.settings.provider->identify(token);
     if (!identity) {
         report_rejection(context, database, RejectionReason::invalid_provider_token);
-        return Err(Error(payments::INVALID_PROVIDER_TOKEN, identity.error()));
+        return fail(INVALID_PROVIDER_TOKEN, identity.error());
     }
     TRY(auto user, user_for_identity(context, database, *identity));
     if (!user.active) {
         report_rejection(context, database, RejectionReason::disabled_user_login, user.id);
-        return Err(Error(payments::ACCOUNT_DISABLED,
-                         "your account is disabled; contact an administrator"));
+        return fail(ACCOUNT_DISABLED, msg::account_disabled());
     }
     // Browsers do not attach bearer tokens automatically, so no CSRF token is needed.
     return std::optional(Session{.user = std::move(user)});
@@ -103,8 +100,8 @@ Outcome<payments::User> user_for_identity(Context& context, sql::Database& datab
                                       .is_login = identity.is_login,
                                       .issued_s = identity.issued_s},
                                      context.settings.access.login);
-    if (!user && (user.error().code == payments::LOGIN_NOT_ALLOWED ||
-                  user.error().code == payments::EMAIL_NOT_VERIFIED)) {
+    if (!user && (user.error().code == LOGIN_NOT_ALLOWED ||
+                  user.error().code == EMAIL_NOT_VERIFIED)) {
         report_rejection(context, database, RejectionReason::login_not_allowed);
     }
     return user;
@@ -156,9 +153,7 @@ Outcome<void> admit_anonymous(Context& context, const net::HttpRequest& http) {
         limiter.admit("peer " + http.remote, peer_limit, now_ns)) {
         return {};
     }
-    return Err(Error(
-        payments::RATE_LIMITED,
-        fmt::format("you have sent more than {} requests per second; retry in a second", limit)));
+    return fail(RATE_LIMITED, msg::rate_limited({.limit = limit}));
 }
 
 Outcome<void> authorize(const Route& route, const Request& request) {
@@ -169,27 +164,25 @@ Outcome<void> authorize(const Route& route, const Request& request) {
         return {};
     }
     if (!request.session) {
-        return Err(Error(payments::AUTHENTICATION_REQUIRED,
-                         "authentication required: log in first, or send a valid API token"));
+        return fail(AUTHENTICATION_REQUIRED, msg::login_required());
     }
     const auto reject = [&](RejectionReason reason, const ErrorCode& code, std::string message) {
         report_rejection(request.context, request.database, reason, request.caller().id);
-        return Err(Error(code, std::move(message)));
+        return fail(code, std::move(message));
     };
     const uint32_t rate_limit = request.context.settings.access.rate_limit;
     if (!request.context.access.rate_limiter.admit(request.caller().id, rate_limit,
                                                    SystemClock().monotonic_ns())) {
         return reject(
-            RejectionReason::rate_limited, payments::RATE_LIMITED,
-            fmt::format("you have sent more than {} requests per second; retry in a second",
-                        rate_limit));
+            RejectionReason::rate_limited, RATE_LIMITED,
+            msg::rate_limited({.limit = rate_limit}));
     }
     const Role role = request.caller().role;
     const bool role_allowed = route.access == Access::user || role == Role::admin ||
                               (route.access == Access::auditor && role == Role::auditor);
     if (!role_allowed) {
-        return reject(RejectionReason::role_not_allowed, payments::PERMISSION_DENIED,
-                      "permission denied: your role does not allow this operation");
+        return reject(RejectionReason::role_not_allowed, PERMISSION_DENIED,
+                      msg::role_insufficient());
     }
     const std::vector<std::string>& scopes = request.session->scopes;
     if (!scopes.empty()) {
@@ -200,15 +193,15 @@ Outcome<void> authorize(const Route& route, const Request& request) {
         if (has(scope) || (route.method == "GET" && has(route.scope))) {
             return {};
         }
-        return reject(RejectionReason::scope_not_allowed, payments::INSUFFICIENT_SCOPE,
+        return reject(RejectionReason::scope_not_allowed, INSUFFICIENT_SCOPE,
                       scope.empty()
-                          ? std::string("API tokens cannot use this route; log in with a browser")
-                          : fmt::format("this API token lacks the scope {}", scope));
+                          ? msg::token_route_forbidden()
+                          : msg::token_lacks_scope({.scope = scope}));
     }
     if (route.method != "GET" && request.header("csrf") != request.session->csrf) {
         return reject(
-            RejectionReason::invalid_csrf_token, payments::INVALID_CSRF_TOKEN,
-            "the Otento-Csrf header is missing or wrong; send the csrf value from /api/me");
+            RejectionReason::invalid_csrf_token, INVALID_CSRF_TOKEN,
+            msg::csrf_invalid());
     }
     return {};
 }

@@ -83,7 +83,7 @@ const ProposalKind* find_proposal_kind(std::string_view name) {
 
 HandlerResult post_approval(Request& request) {
     const auto carry_out =
-        [&](const payments::AuditRecord& record) -> payments::Outcome<payments::Submission> {
+        [&](const payments::AuditRecord& record) -> Outcome<payments::Submission> {
         if (const ProposalKind* kind = find_proposal_kind(record.action.kind)) {
             return kind->carry_out(request, record);
         }

@@ -6,7 +6,6 @@
 #include <wallet/payments/audit_log.hpp>
 #include <wallet/payments/company.hpp>
 #include <wallet/payments/reconciliation.hpp>
-#include <wallet/translation/catalog.hpp>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -119,7 +118,7 @@ HandlerResult get_audit_events_csv(Request& request) {
     TRY(const auto company, payments::read_company(request.database, request.context.coin));
     const cctz::time_zone zone = company.zone();
     const unsigned decimals = request.context.coin.decimals;
-    const bool japanese = request.language() == payments::Language::ja;
+    const bool japanese = request.language() == Language::ja;
     money::Table rows{{"time (UTC)", "administrator", "email", "step", "action", "proposed by",
                        "user", "amount", "people", "outcome", "description", "id"}};
     if (japanese) {
@@ -145,11 +144,7 @@ HandlerResult get_audit_events_csv(Request& request) {
             query.before = event.cursor;
         }
         if (rows.size() - 1 > AUDIT_EXPORT_ROWS_MAX) {
-            return Err(payments::Error(
-                payments::INVALID_REQUEST,
-                fmt::format("more than {} audit events match; narrow the export with 'find', or "
-                            "read the pages of /api/audit/events",
-                            AUDIT_EXPORT_ROWS_MAX)));
+            return fail(INVALID_REQUEST, msg::audit_export_too_large({.max = AUDIT_EXPORT_ROWS_MAX}));
         }
         more = std::ssize(events) == AUDIT_EXPORT_PAGE;
     }

@@ -13,7 +13,7 @@
 namespace otento::api {
 namespace {
 
-payments::Outcome<payments::AuditPage> read_audit_page(const Request& request) {
+Outcome<payments::AuditPage> read_audit_page(const Request& request) {
     payments::AuditPage out;
     // A program that does not page expects every account in one response.
     if (request.value("after").empty() && request.value("limit").empty()) {
@@ -22,9 +22,7 @@ payments::Outcome<payments::AuditPage> read_audit_page(const Request& request) {
     if (const std::string after = request.value("after"); !after.empty()) {
         const auto address = fixed_from_hex<20>(after);
         if (!address) {
-            return Err(payments::Error(
-                payments::INVALID_REQUEST,
-                "the field 'after' must be an address; use the field 'next' of the previous page"));
+            return fail(INVALID_REQUEST, msg::address_cursor_invalid());
         }
         out.after = to_hex0x(*address);
     }
@@ -33,10 +31,8 @@ payments::Outcome<payments::AuditPage> read_audit_page(const Request& request) {
         const auto [stop, error] = std::from_chars(limit.data(), end, out.limit);
         if (stop != end || error != std::errc() || out.limit < 1 ||
             out.limit > payments::AUDIT_ACCOUNTS_MAX) {
-            return Err(
-                payments::Error(payments::INVALID_REQUEST,
-                                fmt::format("the field 'limit' must be a number from 1 to {}",
-                                            payments::AUDIT_ACCOUNTS_MAX)));
+            return fail(INVALID_REQUEST, fmt::format("the field 'limit' must be a number from 1 to {}",
+                                            payments::AUDIT_ACCOUNTS_MAX));
         }
     }
     return out;

@@ -6,7 +6,7 @@
 
 namespace otento::api {
 
-payments::Outcome<Balances> read_balances(Context& context, sql::Database& database,
+Outcome<Balances> read_balances(Context& context, sql::Database& database,
                                           const Address& address) {
     const payments::IndexStatus index = context.outbox.status();
     std::string problem = index.problem;
@@ -23,17 +23,17 @@ payments::Outcome<Balances> read_balances(Context& context, sql::Database& datab
         }
         problem = words.error();
         if (responding) {
-            return Err(payments::Error(payments::CHAIN_UNAVAILABLE, problem));
+            return fail(CHAIN_UNAVAILABLE, problem);
         }
     }
     TRY(const auto indexed, payments::read_indexed_balance(database, context.coin, address));
     if (!indexed) {
-        return Err(payments::Error(payments::CHAIN_UNAVAILABLE, problem));
+        return fail(CHAIN_UNAVAILABLE, problem);
     }
     return Balances{.balance = *indexed, .from_ledger = false};
 }
 
-payments::Outcome<bool> check_balances(Context& context, sql::Database& database) {
+Outcome<bool> check_balances(Context& context, sql::Database& database) {
     constexpr uint64_t PAGE_INTERVAL_MS = 5'000;
     constexpr size_t MISMATCHES_MAX = 100;
     // Other jobs wake this one far more often than it should run.
@@ -66,7 +66,7 @@ payments::Outcome<bool> check_balances(Context& context, sql::Database& database
     return false;
 }
 
-payments::Outcome<bool> recover_accounts(Context& context, sql::Database& database) {
+Outcome<bool> recover_accounts(Context& context, sql::Database& database) {
     if (!context.outbox.status().behind) {
         TRY_VOID(payments::recover_lost_accounts(database, context.signer(), context.coin));
     }

@@ -16,13 +16,13 @@ struct Balances {
 };
 /// Returns an account's balances. Fails if a node responds with an error, or if none responds and
 /// the wallet has no index yet.
-[[nodiscard]] payments::Outcome<Balances> read_balances(Context& context, sql::Database& database,
+[[nodiscard]] Outcome<Balances> read_balances(Context& context, sql::Database& database,
                                                         const Address& address);
 
 /// A background job that compares the next page of balances with the ledger, and records those
 /// that differ in Context::balance_check.
-[[nodiscard]] payments::Outcome<bool> check_balances(Context& context, sql::Database& database);
+[[nodiscard]] Outcome<bool> check_balances(Context& context, sql::Database& database);
 /// A background job that moves the coins of accounts that a database restore lost to their users.
-[[nodiscard]] payments::Outcome<bool> recover_accounts(Context& context, sql::Database& database);
+[[nodiscard]] Outcome<bool> recover_accounts(Context& context, sql::Database& database);
 
 }  // namespace otento::api

@@ -13,16 +13,12 @@
 #include <wallet/payments/history.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
-#include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
 
 namespace otento::api {
 namespace {
 
-using payments::Error;
-using payments::Language;
-using payments::Outcome;
 using payments::User;
 
 /// The time after which a command gets a provisional response. Slack gives up after three seconds.
@@ -36,7 +32,7 @@ constexpr int64_t NAMESAKES_MAX = 100;
 
 /// Formats a reply in a language.
 template <typename... Arguments>
-std::string chat_text(const payments::Wording& wording, Language language,
+std::string chat_text(const Wording& wording, Language language,
                       const Arguments&... arguments) {
     return fmt::format(fmt::runtime(wording.in(language)), arguments...);
 }
@@ -83,7 +79,7 @@ struct ChatExchange {
     uint64_t deadline_ns = 0;  ///< On the monotonic clock.
     std::atomic<bool> responded = false;
     /// The sender's language once they are known, and the company's before that.
-    std::atomic<Language> language = Language::en;
+    std::atomic<Language> language = Language{};
 
     /// Sends the HTTP response. Returns false if one has been sent already.
     bool try_respond(const ChatMessage& message) {
@@ -139,9 +135,7 @@ Outcome<User> find_chat_recipient(const Context& context, sql::Database& databas
     if (!command.mention.empty()) {
         TRY(auto user, identify_chat_user(context, database, command.mention));
         if (!user) {
-            return Err(Error(payments::USER_NOT_FOUND,
-                             "that colleague has not linked their chat account; type their email "
-                             "address or their full name instead"));
+            return fail(USER_NOT_FOUND, msg::chat_recipient_not_linked());
         }
         return *std::move(user);
     }
@@ -155,9 +149,7 @@ Outcome<User> find_chat_recipient(const Context& context, sql::Database& databas
                   [&](const User& user) { return payments::search_form(user.name) != name; });
     // A user with an unverified address may have chosen their name too.
     if (name.empty() || users.size() != 1 || (!users[0].email_trusted && !users[0].email.empty())) {
-        return Err(Error(payments::USER_NOT_FOUND,
-                         "the recipient is not clear; mention them, or type an email address or a "
-                         "full name that matches only one colleague"));
+        return fail(USER_NOT_FOUND, msg::chat_recipient_unclear());
     }
     return std::move(users[0]);
 }
@@ -168,15 +160,12 @@ Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& 
                                                const ChatCommand& command) {
     const ChatRequest& request = exchange.request;
     if (command.amount.starts_with('@')) {
-        return Err(
-            Error(payments::INVALID_REQUEST,
-                  "a command can name only one colleague; thank several at once in the wallet"));
+        return fail(INVALID_REQUEST, msg::chat_several_recipients());
     }
     TRY(const User receiver, find_chat_recipient(context, database, command));
     TRY(const uint256 amount, payments::parse_coin_amount(context.coin, command.amount));
     if (command.message.empty()) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "add the reason for the bonus after the amount; all users can read it"));
+        return fail(INVALID_REQUEST, msg::chat_needs_reason());
     }
     TRY(const auto payment,
         payments::create_payment(database, context.signer(), context.coin, giver,

@@ -20,6 +20,6 @@ struct ChatRequest {
 void start_chat_command(Context& context, ChatRequest request, net::HttpRespond respond);
 
 /// The background job that posts the outcomes of bonuses that have finished after the response.
-[[nodiscard]] payments::Outcome<bool> post_chat_replies(Context& context, sql::Database& database);
+[[nodiscard]] Outcome<bool> post_chat_replies(Context& context, sql::Database& database);
 
 }  // namespace otento::api

@@ -13,7 +13,6 @@
 namespace otento::api {
 namespace {
 
-using payments::Error;
 
 /// The maximum difference between a chat command's timestamp and the current time. It limits replay
 /// attacks.
@@ -73,12 +72,10 @@ HandlerResult post_chat_command(Request& request) {
     if (!has_valid_signature(request)) {
         report_rejection(request.context, request.database,
                          payments::RejectionReason::invalid_chat_signature);
-        return Err(
-            Error(payments::INVALID_CHAT_SIGNATURE,
-                  "the chat command's signature is invalid or has expired; check --chat-secret"));
+        return fail(INVALID_CHAT_SIGNATURE, msg::chat_signature_invalid());
     }
     if (request.value("user_id").empty()) {
-        return Err(Error(payments::INVALID_REQUEST, "the required field 'user_id' is missing"));
+        return fail(INVALID_REQUEST, msg::chat_user_missing());
     }
     const std::string trigger = request.value("trigger_id");
     start_chat_command(

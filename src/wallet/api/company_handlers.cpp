@@ -56,7 +56,7 @@ payments::CompanyValue parse_company_value(std::string_view text) {
     return out;
 }
 
-payments::Outcome<void> apply_company_field(const Request& request, std::string_view name,
+Outcome<void> apply_company_field(const Request& request, std::string_view name,
                                             const std::string& value, Company& company) {
     if (name == "coinName") {
         company.coin_name = payments::trim_spaces(value);
@@ -76,20 +76,18 @@ payments::Outcome<void> apply_company_field(const Request& request, std::string_
         const char* const end = value.data() + value.size();
         const auto parsed = std::from_chars(value.data(), end, company.leaver_grace_days);
         if (parsed.ec != std::errc() || parsed.ptr != end || company.leaver_grace_days > 3'650) {
-            return Err(payments::Error(payments::INVALID_REQUEST,
-                                       "the grace period must be 0 to 3650 days"));
+            return fail(INVALID_REQUEST, "the grace period must be 0 to 3650 days");
         }
     } else if (name == "language") {
-        const auto language = payments::language_from(value);
+        const auto language = language_from(value);
         if (!language) {
-            return Err(payments::Error(payments::INVALID_REQUEST, "the language must be en or ja"));
+            return fail(INVALID_REQUEST, "the language must be en or ja");
         }
         company.language = *language;
     } else if (value == "keep" || value == "burn") {
         company.leaver_balance = value == "burn" ? LeaverBalance::burn : LeaverBalance::keep;
     } else {
-        return Err(payments::Error(payments::INVALID_REQUEST,
-                                   "the field 'leaverBalance' must be keep or burn"));
+        return fail(INVALID_REQUEST, "the field 'leaverBalance' must be keep or burn");
     }
     return {};
 }
@@ -106,7 +104,7 @@ HandlerResult post_company(Request& request) {
         TRY_VOID(payments::write_company(request.database, company));
         TRY_VOID(payments::record_audit_event(
             request.database, request.caller(),
-            fmt::format("changed the settings: {}", fmt::join(changes, ", "))));
+            msg::changed_settings({.changes = fmt::join(changes, ", ")})));
         return get_company(request);
     });
 }
@@ -114,7 +112,7 @@ HandlerResult post_company(Request& request) {
 HandlerResult get_image(Request& request) {
     TRY(auto image, payments::find_image(request.database, request.value("id")));
     if (!image) {
-        return Err(payments::Error(payments::ROUTE_NOT_FOUND, "no picture has this ID"));
+        return fail(ROUTE_NOT_FOUND, msg::picture_not_found());
     }
     return net::HttpResponse{.content_type = std::move(image->media_type),
                              .body = std::move(image->content),

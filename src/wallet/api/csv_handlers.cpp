@@ -37,35 +37,30 @@ std::vector<Field> with_file_fields(std::vector<Field> others) {
     return others;
 }
 
-payments::Outcome<table::File> read_file_fields(const Request& request, std::string& buffer) {
+Outcome<table::File> read_file_fields(const Request& request, std::string& buffer) {
     const bool has_text = request.values.contains("table");
     if (has_text == request.values.contains("file")) {
-        return Err(payments::Error(
-            payments::INVALID_REQUEST,
-            "send either the field 'table' with CSV text or the field 'file' with base64"));
+        return fail(INVALID_REQUEST, msg::table_or_file_required());
     }
     if (has_text) {
         buffer = request.value("table");
     } else if (const auto bytes = from_base64(request.value("file"))) {
         buffer.assign(bytes->begin(), bytes->end());
     } else {
-        return Err(payments::Error(payments::INVALID_REQUEST,
-                                   "the field 'file' must be padded base64 without line breaks"));
+        return fail(INVALID_REQUEST, msg::file_not_base64());
     }
     return table::File{
         .bytes = buffer, .encoding = request.value("encoding"), .sheet = request.value("sheet")};
 }
 
-payments::Outcome<int64_t> read_count_field(const Request& request, std::string_view name,
+Outcome<int64_t> read_count_field(const Request& request, std::string_view name,
                                             int64_t fallback, int64_t max) {
     const std::string text = request.value(name);
     int64_t out = fallback;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
     if (!text.empty() &&
         (error != std::errc() || end != text.data() + text.size() || out < 0 || out > max)) {
-        return Err(payments::Error(
-            payments::INVALID_REQUEST,
-            fmt::format("the field '{}' must be a whole number from 0 to {}", name, max)));
+        return fail(INVALID_REQUEST, fmt::format("the field '{}' must be a whole number from 0 to {}", name, max));
     }
     return out;
 }

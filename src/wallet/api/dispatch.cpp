@@ -20,8 +20,6 @@ namespace otento::api {
 
 namespace {
 
-using payments::Error;
-using payments::Outcome;
 
 /// The size limit for request bodies, except those of administrators, which can contain files.
 constexpr size_t USER_BODY_BYTES_MAX = size_t{64} << 10;
@@ -44,8 +42,8 @@ const Field* field_of(const Route& route, std::string_view name) {
 }
 
 Error unknown_field(std::string_view name) {
-    return {payments::INVALID_REQUEST,
-            fmt::format("unknown field '{}'; /openapi.json lists the fields of this route", name)};
+    return {INVALID_REQUEST,
+            msg::unknown_field({.name = name})};
 }
 
 Outcome<void> read_query(const Route& route, Request& request) {
@@ -82,9 +80,7 @@ Outcome<void> read_body(const Route& route, Request& request) {
         jsonrpc::parse(request.http.body.empty() ? "{}" : std::string(request.http.body));
     if (!request.http.content_type.starts_with("application/json") || !document ||
         !document->root().is_object()) {
-        return Err(
-            Error(payments::INVALID_REQUEST,
-                  "the request body must be a JSON object with Content-Type application/json"));
+        return fail(INVALID_REQUEST, msg::body_not_object());
     }
     const jsonrpc::Value root = document->root();
     for (auto member = root.begin(); member != root.end(); ++member) {
@@ -97,15 +93,12 @@ Outcome<void> read_body(const Route& route, Request& request) {
             continue;
         }
         if (field->is_list != (*member).is_array() || (*member).is_object()) {
-            return Err(Error(payments::INVALID_REQUEST,
-                             fmt::format("the field '{}' must be {}", field->name,
-                                         field->is_list ? "an array" : "a string")));
+            return fail(INVALID_REQUEST, fmt::format("the field '{}' must be {}", field->name,
+                                         field->is_list ? "an array" : "a string"));
         }
         for (const jsonrpc::Value element : *member) {
             if (!element.is_string()) {
-                return Err(
-                    Error(payments::INVALID_REQUEST,
-                          fmt::format("the field '{}' must be an array of strings", field->name)));
+                return fail(INVALID_REQUEST, msg::field_not_strings({.name = field->name}));
             }
             request.list.emplace_back(element.text());
         }
@@ -123,14 +116,11 @@ Outcome<void> check_fields(const Route& route, const Request& request) {
         const auto value = request.values.find(field.name);
         if (value == request.values.end()) {
             if (field.required) {
-                return Err(Error(payments::INVALID_REQUEST,
-                                 fmt::format("the required field '{}' is missing", field.name)));
+                return fail(INVALID_REQUEST, msg::field_missing({.name = field.name}));
             }
         } else if (field.is_list ? !std::ranges::all_of(request.list, is_text)
                                  : !is_text(value->second)) {
-            return Err(Error(payments::INVALID_REQUEST,
-                             fmt::format("the field '{}' must be UTF-8 text without NUL characters",
-                                         field.name)));
+            return fail(INVALID_REQUEST, msg::field_not_utf8({.name = field.name}));
         }
     }
     return {};
@@ -140,9 +130,7 @@ Outcome<void> check_fields(const Route& route, const Request& request) {
 HandlerResult run_route(const Route& route, const net::HttpRequest& http, Context& context,
                         const net::HttpRespond& respond) {
     if (route.access != Access::admin && http.body.size() > USER_BODY_BYTES_MAX) {
-        return Err(
-            Error(payments::REQUEST_TOO_LARGE,
-                  fmt::format("the request body is larger than {} bytes", USER_BODY_BYTES_MAX)));
+        return fail(REQUEST_TOO_LARGE, msg::body_too_large({.max = USER_BODY_BYTES_MAX}));
     }
     TRY(const auto lease, context.database_pool.acquire());
     TRY(const auto session, authenticate(context, *lease, http));
@@ -185,7 +173,7 @@ void start_route(const Route& route, const net::HttpRequest& http, Context& cont
                    serve_route(route, http, context, respond);
                })) {
         respond(error_response(
-            {payments::RATE_LIMITED, "too many requests are waiting; retry in a moment"}));
+            {RATE_LIMITED, msg::too_many_waiting()}));
     }
 }
 
@@ -219,10 +207,10 @@ void dispatch(Context& context, const net::HttpRequest& http, const net::HttpRes
     }
     respond(error_response(
         std::ranges::any_of(all, has_path)
-            ? Error(payments::METHOD_NOT_ALLOWED,
-                    fmt::format("{} does not accept this HTTP method; see /openapi.json", path))
-            : Error(payments::ROUTE_NOT_FOUND,
-                    fmt::format("no route or page at {}; see /openapi.json", path))));
+            ? Error(METHOD_NOT_ALLOWED,
+                    msg::method_not_allowed({.path = path}))
+            : Error(ROUTE_NOT_FOUND,
+                    msg::route_not_found({.path = path}))));
 }
 
 }  // namespace otento::api

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <common/net/http.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <span>
 
@@ -18,6 +18,6 @@ struct ErrorStatus {
 
 /// Returns the response for an error: a JSON object with the message in `error` and the stable code
 /// in `code`.
-[[nodiscard]] net::HttpResponse error_response(const payments::Error& error);
+[[nodiscard]] net::HttpResponse error_response(const Error& error);
 
 }  // namespace otento::api

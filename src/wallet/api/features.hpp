@@ -14,7 +14,7 @@ namespace otento::api {
 struct ProposalKind {
     std::string_view name;
     /// Carries out an approved proposal, as payments::ProposalHandler describes.
-    payments::Outcome<payments::Submission> (*carry_out)(
+    Outcome<payments::Submission> (*carry_out)(
         Request& request, const payments::AuditRecord& record) = nullptr;
     /// Responds to the approval, also if it is repeated.
     HandlerResult (*respond)(Request& request,

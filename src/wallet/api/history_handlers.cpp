@@ -32,7 +32,7 @@ const std::vector<Field> HISTORY_FIELDS{
 /// A type of entry, with its names in the API and in a Japanese export.
 struct EntryTypeName {
     payments::EntryType type;
-    payments::Wording name;
+    Wording name;
 };
 constexpr EntryTypeName ENTRY_TYPE_NAMES[] = {{payments::EntryType::bonus, {"bonus", "感謝"}},
                                               {payments::EntryType::transfer, {"transfer", "送金"}},
@@ -54,24 +54,23 @@ std::vector<Field> with_history_filters(std::vector<Field> fields) {
 }
 
 /// Returns the user whose ID is in a field or, for a merged duplicate, the account that was kept.
-payments::Outcome<payments::User> history_user(const Request& request, std::string_view field) {
+Outcome<payments::User> history_user(const Request& request, std::string_view field) {
     TRY(auto user, payments::find_user(request.database, request.value(field)));
     if (user && !user->merged_into.empty()) {
         TRY(user, payments::find_user(request.database, std::string(user->merged_into)));
     }
     if (!user) {
-        return Err(payments::Error(payments::USER_NOT_FOUND, "no user has this ID"));
+        return fail(USER_NOT_FOUND, msg::user_not_found());
     }
     return *std::move(user);
 }
 
-payments::Outcome<payments::HistoryFilter> read_history_filter(const Request& request) {
+Outcome<payments::HistoryFilter> read_history_filter(const Request& request) {
     payments::HistoryFilter out{.before = request.value("before")};
     if (const std::string kind = request.value("kind"); !kind.empty()) {
         const EntryTypeName* const found = find_entry_type(kind);
         if (found == nullptr) {
-            return Err(payments::Error(payments::INVALID_REQUEST,
-                                       "the field 'kind' must be bonus, transfer, mint or burn"));
+            return fail(INVALID_REQUEST, "the field 'kind' must be bonus, transfer, mint or burn");
         }
         out.type = found->type;
     }
@@ -88,9 +87,7 @@ payments::Outcome<payments::HistoryFilter> read_history_filter(const Request& re
         const std::string text = request.value(name);
         const char* const end = text.data() + text.size();
         if (!text.empty() && std::from_chars(text.data(), end, *time).ptr != end) {
-            return Err(payments::Error(
-                payments::INVALID_REQUEST,
-                fmt::format("the field '{}' must be a time in Unix milliseconds", name)));
+            return fail(INVALID_REQUEST, fmt::format("the field '{}' must be a time in Unix milliseconds", name));
         }
     }
     return out;
@@ -112,7 +109,7 @@ void hide_colleague_addresses(const Request& request, std::vector<payments::Entr
 }
 
 /// Reads the caller's history. Only administrators get the messages of hidden posts.
-payments::Outcome<std::vector<payments::Entry>> read_own_history(
+Outcome<std::vector<payments::Entry>> read_own_history(
     const Request& request, const payments::HistoryFilter& filter, int64_t limit) {
     TRY(auto entries,
         payments::read_merged_history(request.database, request.caller(), filter, limit));
@@ -198,7 +195,7 @@ Movement movement_of(const payments::Entry& entry) {
 }
 
 /// Adds up the entries that `filter` selects.
-payments::Outcome<Movement> sum_of_entries(const Request& request, payments::HistoryFilter filter) {
+Outcome<Movement> sum_of_entries(const Request& request, payments::HistoryFilter filter) {
     Movement out;
     for (;;) {
         TRY(const auto entries, payments::read_merged_history(request.database, request.caller(),
@@ -266,7 +263,7 @@ money::Table japanese_history(const std::vector<payments::Entry>& entries, unsig
              history_cell(movement.received, decimals), history_cell(movement.sent, decimals),
              is_reaction
                  ? ""
-                 : money::text_cell(company.value_name(entry.category, payments::Language::ja)),
+                 : money::text_cell(company.value_name(entry.category, Language::ja)),
              money::text_cell(entry.note),
              entry.reversed ? "取り消し済み"
              : entry.hidden ? "非表示"
@@ -282,7 +279,7 @@ HandlerResult get_history_csv(Request& request) {
     TRY(const auto entries, read_own_history(request, filter, EXPORTED_MAX));
     TRY(const auto company, payments::read_company(request.database, request.context.coin));
     const unsigned decimals = request.context.coin.decimals;
-    const bool japanese = request.language() == payments::Language::ja;
+    const bool japanese = request.language() == Language::ja;
     money::Table table = japanese ? japanese_history(entries, decimals, company)
                                   : english_history(entries, decimals);
     if (std::ssize(entries) == EXPORTED_MAX) {

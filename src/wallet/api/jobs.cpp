@@ -20,7 +20,7 @@ struct JobState {
     std::string error{};
 };
 
-payments::Outcome<bool> run_job(Context& context, const Job& job) {
+Outcome<bool> run_job(Context& context, const Job& job) {
     TRY(const auto lease, context.database_pool.acquire());
     return job.run(context, *lease);
 }

@@ -16,7 +16,7 @@ struct Job {
     uint64_t interval_ms = 1'000;
     /// Does a bounded amount of work. Returns true to run again as soon as the other jobs have had
     /// their turn. The server logs an error, and wakes the sender of payments after each run.
-    payments::Outcome<bool> (*run)(Context& context, sql::Database& database) = nullptr;
+    Outcome<bool> (*run)(Context& context, sql::Database& database) = nullptr;
     /// True if the work can wait. While users send requests, the job then rests after each run.
     bool yields = false;
 };

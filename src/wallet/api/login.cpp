@@ -5,7 +5,6 @@
 #include <wallet/api/access.hpp>
 #include <wallet/api/errors.hpp>
 #include <wallet/payments/user_changes.hpp>
-#include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
 
@@ -52,7 +51,7 @@ net::HttpResponse begin_login(Context& context) {
     if (!url) {
         return plain_text(
             503,
-            "Login is unavailable because the identity provider cannot be used: " + url.error());
+            msg::provider_unusable_page({.cause = url.error()}));
     }
     net::HttpResponse out = redirect(*url);
     out.headers.emplace_back("Set-Cookie", fmt::format("{}={}; Max-Age=600{}", LOGIN_COOKIE, state,
@@ -61,7 +60,7 @@ net::HttpResponse begin_login(Context& context) {
 }
 
 /// Starts a session for an authenticated user and redirects to the home page.
-payments::Outcome<net::HttpResponse> start_session(Context& context, sql::Database& database,
+Outcome<net::HttpResponse> start_session(Context& context, sql::Database& database,
                                                    const identity::Identity& identity) {
     TRY(const payments::User user, user_for_identity(context, database, identity));
     if (!user.active) {
@@ -69,9 +68,8 @@ payments::Outcome<net::HttpResponse> start_session(Context& context, sql::Databa
                          user.id);
         TRY(const auto conflict, payments::find_conflict(database, user.id));
         return plain_text(403, conflict
-                                   ? "Another account has your email address. An administrator "
-                                     "has been asked to check whether it is yours."
-                                   : "Your account is disabled. Contact an administrator.");
+                                   ? msg::login_conflict_page()
+                                   : msg::account_disabled_page());
     }
     TRY(const std::string token, payments::begin_session(database, user));
     net::HttpResponse out = redirect("/");
@@ -92,18 +90,17 @@ net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     const std::string state = query_value(http.target, "state");
     if (state.empty() || state != cookie_value(http.cookie, LOGIN_COOKIE)) {
         return reject_login(context, payments::RejectionReason::invalid_login_state,
-                            "This login has expired or was started in another browser. Open the "
-                            "wallet and log in again.");
+                            msg::login_expired_page());
     }
     const std::string code = query_value(http.target, "code");
     if (code.empty()) {
         return plain_text(
-            403, "The identity provider denied the login: " + query_value(http.target, "error"));
+            403, msg::login_denied_page({.cause = query_value(http.target, "error")}));
     }
     const auto identity = context.settings.provider->redeem(code, login_secret(context, state));
     if (!identity) {
         return reject_login(context, payments::RejectionReason::invalid_login_code,
-                            "Login failed: " + identity.error());
+                            msg::login_failed_page({.cause = identity.error()}));
     }
     // The connection is taken only now, so that a slow provider does not occupy one.
     const auto lease = context.database_pool.acquire();
@@ -112,7 +109,7 @@ net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     }
     auto out = start_session(context, **lease, *identity);
     if (!out) {
-        return plain_text(error_response(out.error()).status, "Login failed: " + out.error().text);
+        return plain_text(error_response(out.error()).status, msg::login_failed_page({.cause = out.error().text}));
     }
     out->headers.emplace_back("Set-Cookie", fmt::format("{}=; Max-Age=0{}", LOGIN_COOKIE,
                                                         cookie_attributes(uses_https(context))));
@@ -185,7 +182,7 @@ bool handle_login_route(Context& context, const net::HttpRequest& http,
         });
     if (!queued) {
         respond(error_response(
-            {payments::RATE_LIMITED, "too many logins are in progress; retry in a moment"}));
+            {RATE_LIMITED, msg::too_many_logins()}));
     }
     return true;
 }

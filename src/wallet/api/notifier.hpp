@@ -21,9 +21,9 @@ class Notifier {
 
     /// Returns the active user who has the verified email address of a chat account, if there is
     /// exactly one. May wait for the chat service.
-    [[nodiscard]] virtual payments::Outcome<std::optional<payments::User>> match_chat_user(
+    [[nodiscard]] virtual Outcome<std::optional<payments::User>> match_chat_user(
         sql::Database& database, const std::string& chat_account) = 0;
-    [[nodiscard]] virtual payments::Outcome<DeliveryCounts> count_deliveries(
+    [[nodiscard]] virtual Outcome<DeliveryCounts> count_deliveries(
         sql::Database& database) = 0;
     /// Ends the threads that use the server's Context.
     virtual void stop() = 0;

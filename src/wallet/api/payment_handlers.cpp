@@ -11,7 +11,6 @@
 namespace otento::api {
 namespace {
 
-using payments::Error;
 using payments::Payment;
 
 HandlerResult get_payment(Request& request) {
@@ -23,8 +22,7 @@ HandlerResult get_payment(Request& request) {
                          payments::RejectionReason::foreign_payment, request.caller().id);
     }
     if (!is_party) {
-        return Err(Error(payments::PAYMENT_NOT_FOUND,
-                         "you have not sent or received a payment with this ID"));
+        return fail(PAYMENT_NOT_FOUND, msg::payment_not_found());
     }
     if (payment->kind == payments::Kind::bonus && request.caller().role != payments::Role::admin) {
         TRY(const bool hidden,
@@ -59,14 +57,12 @@ struct PaymentGroup {
 
 /// Returns the response for a group of payments: the first that is still sending, or else the first
 /// that failed, or else the last.
-payments::Outcome<net::HttpResponse> group_response(const Context& context, sql::Database& database,
+Outcome<net::HttpResponse> group_response(const Context& context, sql::Database& database,
                                                     PaymentGroup& group) {
     for (;; ++group.finished) {
         TRY(const auto payment, payments::find_payment(database, group.ids[group.finished]));
         if (!payment) {
-            return Err(Error(
-                payments::INTERNAL_ERROR,
-                "the payment is missing from the database; retry with the same Idempotency-Key"));
+            return fail(INTERNAL_ERROR, msg::payment_missing());
         }
         if (payment->state == Payment::State::sending) {
             return payment_response(context, *payment);
@@ -102,8 +98,7 @@ HandlerResult post_payment(Request& request) {
     TRY(const uint256 amount,
         payments::parse_coin_amount(request.context.coin, request.value("amount")));
     if (KIND == payments::Kind::bonus && request.value("category") == payments::REACTION_CATEGORY) {
-        return Err(payments::Error(payments::INVALID_REQUEST,
-                                   "the category 'reaction' is reserved; react to a post instead"));
+        return fail(INVALID_REQUEST, msg::category_reserved());
     }
     TRY_VOID(request.context.intake.submit(
         {.caller = request.caller(),
@@ -131,8 +126,7 @@ HandlerResult respond_to_submission(Request& request, const payments::Submission
     out.key("id").string(submission.proposal_id);
     out.key("state").string("proposed");
     out.key("failure").string(
-        "together with your operations of the last 24 hours, the amount exceeds the approval limit "
-        "(see /api/admin/usage); a second administrator must approve it");
+        msg::needs_approval());
     net::HttpResponse response = json(out.end_object().take());
     response.status = 202;
     return response;

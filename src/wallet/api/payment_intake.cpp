@@ -31,10 +31,10 @@ constexpr uint64_t FIRST_POLL_MS = 2'000;
 
 std::string waiting_reason(const payments::IndexStatus& index) {
     if (!index.problem.empty()) {
-        return "the wallet cannot read the ledger, and will retry: " + index.problem;
+        return msg::retry_ledger({.cause = index.problem});
     }
-    return index.behind ? "the wallet is catching up with the ledger"
-                        : "the transaction is not in a block yet";
+    return index.behind ? msg::catching_up()
+                        : msg::not_in_block();
 }
 
 net::HttpResponse payment_response(const Context& context, const payments::Payment& payment) {
@@ -59,17 +59,15 @@ net::HttpResponse payment_response(const Context& context, const payments::Payme
     return response;
 }
 
-payments::Outcome<void> PaymentIntake::check_capacity() {
+Outcome<void> PaymentIntake::check_capacity() {
     if (in_progress_ < PAYMENT_REQUESTS_MAX) {
         return {};
     }
     ++rejected_;
-    return Err(payments::Error(
-        payments::WALLET_OVERLOADED,
-        "the wallet has too many payments in progress; retry with the same Idempotency-Key"));
+    return fail(WALLET_OVERLOADED, msg::overloaded());
 }
 
-payments::Outcome<void> PaymentIntake::submit(IncomingPayment incoming) {
+Outcome<void> PaymentIntake::submit(IncomingPayment incoming) {
     TRY_VOID(check_capacity());
     ++in_progress_;
     if (queued_) {
@@ -130,7 +128,7 @@ std::vector<payments::PaymentOrder> PaymentIntake::orders_for(
         if (one.request.kind == payments::Kind::transfer && balances) {
             order.balance = (*balances)[payers[one.caller.address]];
         } else if (one.request.kind == payments::Kind::transfer) {
-            order.unavailable.emplace(payments::CHAIN_UNAVAILABLE, balances.error());
+            order.unavailable.emplace(CHAIN_UNAVAILABLE, balances.error());
         }
         out.push_back(std::move(order));
     }
@@ -155,7 +153,7 @@ std::vector<IncomingPayment> PaymentIntake::store_orders(
     std::span<const IncomingPayment> batch, const std::vector<payments::PaymentOrder>& orders) {
     std::vector<IncomingPayment> unfunded;
     auto results =
-        [&]() -> payments::Outcome<std::vector<payments::Outcome<payments::CreatedPayment>>> {
+        [&]() -> Outcome<std::vector<Outcome<payments::CreatedPayment>>> {
         TRY(const auto lease, context_.database_pool.acquire());
         return payments::create_payments(*lease, context_.signer(), context_.coin, orders);
     }();
@@ -163,7 +161,7 @@ std::vector<IncomingPayment> PaymentIntake::store_orders(
     const uint64_t now = payments::now_ms();
     for (size_t i = 0; i < batch.size(); ++i) {
         if (results && !(*results)[i] && !orders[i].balance &&
-            (*results)[i].error().code == payments::INSUFFICIENT_FUNDS) {
+            (*results)[i].error().code == INSUFFICIENT_FUNDS) {
             unfunded.push_back(batch[i]);
             continue;
         }
@@ -232,7 +230,7 @@ void PaymentIntake::poll(sql::Database& database) {
             }
         }
     });
-    payments::Outcome<std::optional<payments::Payment>> current =
+    Outcome<std::optional<payments::Payment>> current =
         std::optional<payments::Payment>{};
     for (Waiter& waiter : due) {
         // After a database error, the other requests do not wait for the database in turn.

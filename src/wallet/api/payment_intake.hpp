@@ -40,10 +40,10 @@ class PaymentIntake {
     /// Accepts a request, whose response follows later. Fails with WALLET_OVERLOADED if too many
     /// are in progress. Unless use_queue() was called, the calling thread stores the payment
     /// itself.
-    [[nodiscard]] payments::Outcome<void> submit(IncomingPayment incoming);
+    [[nodiscard]] Outcome<void> submit(IncomingPayment incoming);
     /// Fails like submit() if too many requests are in progress. It lets the server reject a
     /// request before it spends a database query on authentication.
-    [[nodiscard]] payments::Outcome<void> check_capacity();
+    [[nodiscard]] Outcome<void> check_capacity();
     /// Makes submit() leave requests to the thread that calls store_queued().
     void use_queue() { queued_ = true; }
     /// Waits briefly for requests, and stores those that have arrived.

@@ -70,12 +70,12 @@ void write_batch_members(jsonrpc::Writer& out, const PayrollBatch& batch, unsign
 }
 
 /// Returns the recipient of a line. For a line without one, it has only the file's address.
-payments::Outcome<payments::User> recipient_of(sql::Database& database, const PayrollResult& line) {
+Outcome<payments::User> recipient_of(sql::Database& database, const PayrollResult& line) {
     TRY(auto user, payments::find_user(database, line.user_id));
     return user ? *std::move(user) : payments::User{.email = line.email};
 }
 
-payments::Outcome<void> write_payroll_line(jsonrpc::Writer& out, const Request& request,
+Outcome<void> write_payroll_line(jsonrpc::Writer& out, const Request& request,
                                            const PayrollResult& line, bool has_duplicate) {
     const unsigned decimals = request.context.coin.decimals;
     TRY(const payments::User user, recipient_of(request.database, line));
@@ -162,9 +162,7 @@ HandlerResult get_payroll_batch(Request& request) {
         "failed", "removed", "differences", "conflicts", "duplicates"};
     LinePage page{.filter = request.value("filter")};
     if (std::ranges::count(FILTERS, page.filter) == 0) {
-        return Err(payments::Error(
-            payments::INVALID_REQUEST,
-            "the filter must be the state of a line, 'differences', 'conflicts' or 'duplicates'"));
+        return fail(INVALID_REQUEST, msg::payroll_filter_invalid());
     }
     TRY(page.offset, read_count_field(request, "offset", 0, PAYROLL_OFFSET_MAX));
     TRY(page.limit, read_count_field(request, "limit", LINES_PER_PAGE, LINES_PER_PAGE_MAX));
@@ -182,14 +180,14 @@ HandlerResult get_payroll_csv(Request& request) {
     TRY(const auto results, payments::read_payroll_results(request.database, batch));
     money::Table rows{
         {"line", "name", "email", "amount", "state", "paid", "reason", "transaction"}};
-    const payments::Language language = request.language();
-    if (language == payments::Language::ja) {
+    const Language language = request.language();
+    if (language == Language::ja) {
         rows[0] = {"行",   "氏名",         "メールアドレス", "金額",
                    "状態", "支給済みの額", "理由",           "トランザクション"};
     }
     for (const PayrollResult& line : results) {
         TRY(const payments::User user, recipient_of(request.database, line));
-        const payments::Wording state{to_string(line.state),
+        const Wording state{to_string(line.state),
                                       JAPANESE_LINE_STATES[static_cast<size_t>(line.state)]};
         rows.push_back(
             {line.line == 0 ? "" : std::to_string(line.line), money::text_cell(user.name),
@@ -232,11 +230,9 @@ net::HttpResponse run_response(sql::Database& database, const payments::PayrollR
     out.key("again").boolean(run.repeated);
     out.key("id").string(batch.proposal_id);
     out.key("failure").string(
-        is_proposed ? "together with your operations of the last 24 hours, the total exceeds the "
-                      "approval limit; a second administrator must approve it"
+        is_proposed ? msg::payroll_needs_approval()
         : batch.state == PayrollBatch::State::failed
-            ? "some lines were not paid; /api/admin/payrolls/batch gives the reasons, and "
-              "repeating this request retries them"
+            ? msg::payroll_lines_failed()
             : "");
     net::HttpResponse response = json(out.end_object().take());
     response.status = is_proposed || batch.state == PayrollBatch::State::sending ? 202 : 200;
@@ -307,13 +303,13 @@ void add_payroll_report_routes(std::vector<Route>& out) {
 
 }  // namespace
 
-payments::Outcome<bool> run_payroll_job(Context& context, sql::Database& database) {
+Outcome<bool> run_payroll_job(Context& context, sql::Database& database) {
     return payments::pay_queued_lines(database, context.signer(), context.coin,
                                       context.settings.payroll_key_lines);
 }
 
 // The ledger decides, because a restored database may know nothing of the allowance.
-payments::Outcome<bool> revoke_unused_mint_allowance(Context& context, sql::Database& database) {
+Outcome<bool> revoke_unused_mint_allowance(Context& context, sql::Database& database) {
     constexpr uint64_t CHECK_INTERVAL_MS = 2'000;
     // Other jobs wake this one far more often than it should run.
     if (payments::now_ms() < context.mint_allowance_due_ms || context.outbox.status().behind) {
@@ -324,7 +320,7 @@ payments::Outcome<bool> revoke_unused_mint_allowance(Context& context, sql::Data
     if (!key) {
         return false;
     }
-    TRY(const auto unused, payments::from_node(context.with_node([&](coin::NodeClient& node) {
+    TRY(const auto unused, with_code(CHAIN_UNAVAILABLE, context.with_node([&](coin::NodeClient& node) {
             return node.call(context.coin.contract, {coin::mint_allowance(*key)});
         })));
     if (!unused[0].is_zero()) {

@@ -24,7 +24,7 @@ HandlerResult get_proof_availability(Request& request) {
     const auto available =
         request.context.with_node([](coin::NodeClient& node) { return node.has_checkpoint(); });
     if (!available) {
-        return Err(payments::Error(payments::CHAIN_UNAVAILABLE, available.error()));
+        return fail(CHAIN_UNAVAILABLE, available.error());
     }
     jsonrpc::Writer out;
     return json(out.begin_object().key("available").boolean(*available).end_object().take());
@@ -33,8 +33,7 @@ HandlerResult get_proof_availability(Request& request) {
 HandlerResult get_transaction_proof(Request& request) {
     const auto hash = fixed_from_hex<32>(request.value("hash"));
     if (!hash) {
-        return Err(payments::Error(payments::INVALID_REQUEST,
-                                   "the field 'hash' must be 0x and 64 hexadecimal digits"));
+        return fail(INVALID_REQUEST, msg::hash_invalid());
     }
     TRY(std::string proof, request.context.with_node([&](coin::NodeClient& node) {
         return payments::prove_transaction(request.database, node, request.caller(), *hash);

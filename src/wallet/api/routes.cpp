@@ -2,7 +2,6 @@
 
 #include <wallet/api/features.hpp>
 #include <wallet/api/login.hpp>
-#include <wallet/translation/catalog.hpp>
 
 #include <fmt/format.h>
 
@@ -44,16 +43,15 @@ std::string Request::value(std::string_view name) const {
     return found == values.end() ? std::string() : found->second;
 }
 
-payments::Outcome<std::optional<bool>> Request::boolean(std::string_view name) const {
+Outcome<std::optional<bool>> Request::boolean(std::string_view name) const {
     const std::string text = value(name);
     if (!text.empty() && text != "true" && text != "false") {
-        return Err(payments::Error(payments::INVALID_REQUEST,
-                                   fmt::format("the field '{}' must be true or false", name)));
+        return fail(INVALID_REQUEST, msg::field_not_boolean({.name = name}));
     }
     return text.empty() ? std::nullopt : std::optional(text == "true");
 }
 
-payments::Outcome<std::optional<uint64_t>> Request::count(std::string_view name,
+Outcome<std::optional<uint64_t>> Request::count(std::string_view name,
                                                           uint64_t max) const {
     const std::string text = value(name);
     if (text.empty()) {
@@ -62,9 +60,7 @@ payments::Outcome<std::optional<uint64_t>> Request::count(std::string_view name,
     uint64_t out = 0;
     const char* const end = text.data() + text.size();
     if (std::from_chars(text.data(), end, out).ptr != end || out == 0 || out > max) {
-        return Err(payments::Error(
-            payments::INVALID_REQUEST,
-            fmt::format("the field '{}' must be a whole number from 1 to {}", name, max)));
+        return fail(INVALID_REQUEST, fmt::format("the field '{}' must be a whole number from 1 to {}", name, max));
     }
     return std::optional(out);
 }
@@ -75,20 +71,20 @@ std::string Request::header(std::string_view name) const {
     return found == http.own_headers.end() ? std::string() : found->second;
 }
 
-payments::Language Request::language() const {
+Language Request::language() const {
     return requested_language(http);
 }
 
 std::string Request::translate(const std::string& message) const {
-    return language() == payments::Language::ja ? translation::to_japanese(message) : message;
+    return language() == Language::ja ? translation::to_japanese(message) : message;
 }
 
-payments::Language requested_language(const net::HttpRequest& http) {
+Language requested_language(const net::HttpRequest& http) {
     std::string code = query_value(http.target, LANGUAGE_PARAMETER);
     for (const auto& [name, value] : http.own_headers) {
         code = code.empty() && name == LANGUAGE_PARAMETER ? value : code;
     }
-    return payments::language_from(code).value_or(payments::Language::en);
+    return language_from(code).value_or(Language{});
 }
 
 payments::AdminContext Request::admin_context() const {

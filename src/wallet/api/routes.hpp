@@ -5,7 +5,7 @@
 #include <wallet/api/context.hpp>
 #include <wallet/api/errors.hpp>
 #include <wallet/payments/admin_context.hpp>
-#include <wallet/payments/language.hpp>
+#include <wallet/messages/language.hpp>
 #include <wallet/payments/sessions.hpp>
 
 #include <map>
@@ -50,15 +50,15 @@ struct Request {
     [[nodiscard]] std::string value(std::string_view name) const;
     /// Returns the value of a boolean field, or nothing if the client did not send it. Fails for
     /// any value but true and false.
-    [[nodiscard]] payments::Outcome<std::optional<bool>> boolean(std::string_view name) const;
+    [[nodiscard]] Outcome<std::optional<bool>> boolean(std::string_view name) const;
     /// Returns the value of a field that must be a whole number from 1 to `max`, or nothing if the
     /// client did not send it.
-    [[nodiscard]] payments::Outcome<std::optional<uint64_t>> count(std::string_view name,
+    [[nodiscard]] Outcome<std::optional<uint64_t>> count(std::string_view name,
                                                                    uint64_t max) const;
     /// Returns the value of a request header, or an empty string if it was not sent. `name` must be
     /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
-    [[nodiscard]] payments::Language language() const;
+    [[nodiscard]] Language language() const;
     /// Returns one of the wallet's English messages in the language of the request.
     [[nodiscard]] std::string translate(const std::string& message) const;
     /// Returns the context for an administrator operation by the caller.
@@ -67,7 +67,7 @@ struct Request {
 
 /// The result of an API handler: an error, an HTTP response, or no value if the handler will send
 /// the response later through `Request::respond`.
-using HandlerResult = payments::Outcome<std::optional<net::HttpResponse>>;
+using HandlerResult = Outcome<std::optional<net::HttpResponse>>;
 
 /// One operation of the HTTP API. The table of these routes is used both to dispatch requests and
 /// to generate the OpenAPI document.
@@ -117,7 +117,7 @@ void add_company_routes(std::vector<Route>& out);
 /// The query parameter that every GET route accepts, and the header after its prefix "Otento-".
 inline constexpr std::string_view LANGUAGE_PARAMETER = "language";
 /// Returns the language in which a client wants errors and exports. The default is English.
-[[nodiscard]] payments::Language requested_language(const net::HttpRequest& http);
+[[nodiscard]] Language requested_language(const net::HttpRequest& http);
 
 /// The description of a field that holds an amount of coins.
 inline constexpr std::string_view AMOUNT_FIELD =

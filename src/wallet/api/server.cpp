@@ -6,7 +6,6 @@
 #include <wallet/api/payment_engine.hpp>
 #include <wallet/api/routes.hpp>
 #include <wallet/payments/schema.hpp>
-#include <wallet/translation/responses.hpp>
 
 #include <fmt/format.h>
 
@@ -17,7 +16,6 @@ namespace otento::api {
 
 namespace {
 
-using payments::Outcome;
 
 /// How long requests in progress may take to finish at shutdown.
 constexpr uint32_t GRACE_MS = 1'000;
@@ -77,7 +75,7 @@ class HttpWalletServer final : public Server {
 
   private:
     void handle(const net::HttpRequest& http, const net::HttpRespond& respond) {
-        if (requested_language(http) == payments::Language::en) {
+        if (requested_language(http) == Language{}) {
             admit(http, respond);
             return;
         }
@@ -146,7 +144,7 @@ Result<std::unique_ptr<Server>, std::string> Server::open(const std::string& add
     }
     // A separate signer may start later than the wallet.
     if (const auto checked = payments::check_master_key(**database, *settings.signer);
-        !checked && checked.error().code != payments::SIGNER_UNAVAILABLE) {
+        !checked && checked.error().code != SIGNER_UNAVAILABLE) {
         return Err(checked.error().text);
     }
     auto out = std::make_unique<HttpWalletServer>(with_secret, *std::move(coin));

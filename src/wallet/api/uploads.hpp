@@ -10,11 +10,11 @@ namespace otento::api {
 [[nodiscard]] std::vector<Field> with_file_fields(std::vector<Field> others);
 
 /// Returns the file in the fields of with_file_fields(). Its bytes are kept in `buffer`.
-[[nodiscard]] payments::Outcome<table::File> read_file_fields(const Request& request,
+[[nodiscard]] Outcome<table::File> read_file_fields(const Request& request,
                                                               std::string& buffer);
 
 /// Returns the number in a request field, or `fallback` if the client did not send the field.
-[[nodiscard]] payments::Outcome<int64_t> read_count_field(const Request& request,
+[[nodiscard]] Outcome<int64_t> read_count_field(const Request& request,
                                                           std::string_view name, int64_t fallback,
                                                           int64_t max);
 
@@ -27,10 +27,10 @@ void start_payroll_job(Request& request);
 [[nodiscard]] HandlerResult respond_with_payroll(Request& request, std::string_view name);
 
 /// The background job that pays the queued lines of confirmed payrolls.
-[[nodiscard]] payments::Outcome<bool> run_payroll_job(Context& context, sql::Database& database);
+[[nodiscard]] Outcome<bool> run_payroll_job(Context& context, sql::Database& database);
 
 /// The background job that revokes the mint allowance that a finished payroll has left unused.
-[[nodiscard]] payments::Outcome<bool> revoke_unused_mint_allowance(Context& context,
+[[nodiscard]] Outcome<bool> revoke_unused_mint_allowance(Context& context,
                                                                    sql::Database& database);
 
 /// Appends the routes of payroll_handlers.cpp to the route table.

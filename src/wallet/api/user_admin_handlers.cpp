@@ -21,7 +21,7 @@ HandlerResult get_user_list(Request& request) {
     return respond_with_users(request, true);
 }
 
-payments::Outcome<payments::UserChangeResult> apply_user_fields(
+Outcome<payments::UserChangeResult> apply_user_fields(
     const Request& request, const payments::UserUpdate& change) {
     const std::string id = request.value("person");
     if (request.values.contains("department")) {
@@ -39,8 +39,7 @@ HandlerResult post_user_update(Request& request) {
     if (const std::string role = request.value("role"); !role.empty()) {
         change.role = payments::role_from(role);
         if (!change.role) {
-            return Err(payments::Error(payments::INVALID_REQUEST,
-                                       "the role must be user, auditor or admin"));
+            return fail(INVALID_REQUEST, "the role must be user, auditor or admin");
         }
     }
     TRY(change.active, request.boolean("active"));

@@ -17,7 +17,6 @@
 namespace otento::api {
 namespace {
 
-using payments::Error;
 
 constexpr uint64_t SEARCH_PAGE_DEFAULT = 20;
 constexpr uint64_t USER_PAGE_MAX = 1'000;
@@ -35,18 +34,13 @@ bool is_local_origin(std::string_view origin) {
 }
 
 /// Fails unless the wallet is in demo mode and the request comes directly from this machine.
-payments::Outcome<void> check_demo_request(const Request& request) {
+Outcome<void> check_demo_request(const Request& request) {
     if (!request.context.settings.demo) {
-        return Err(
-            Error(payments::DEMO_LOGIN_DISABLED,
-                  "the demo login is disabled; log in through the identity provider at /login"));
+        return fail(DEMO_LOGIN_DISABLED, msg::demo_disabled());
     }
     const auto is_sent = [&](std::string_view name) { return !request.header(name).empty(); };
     if (std::ranges::any_of(PROXY_HEADERS, is_sent) || !is_local_origin(request.http.origin)) {
-        return Err(
-            Error(payments::DEMO_LOGIN_DISABLED,
-                  "the demo login does not work through a proxy, because it needs no password; "
-                  "open the wallet on its own machine, or configure an identity provider"));
+        return fail(DEMO_LOGIN_DISABLED, msg::demo_behind_proxy());
     }
     return {};
 }
@@ -105,13 +99,11 @@ HandlerResult post_demo_login(Request& request) {
     TRY_VOID(check_demo_request(request));
     TRY(const auto user, payments::find_user(request.database, request.value("person")));
     if (!user || !user->active || user->id == payments::TREASURY_ID) {
-        return Err(Error(payments::USER_NOT_FOUND, "the user does not exist or is disabled"));
+        return fail(USER_NOT_FOUND, msg::user_unavailable());
     }
     TRY(const bool is_demo_user, payments::allows_demo_login(request.database, *user));
     if (!is_demo_user) {
-        return Err(Error(payments::DEMO_LOGIN_DISABLED,
-                         "the demo login does not open real accounts; create a separate wallet "
-                         "with 'otento-wallet init --demo'"));
+        return fail(DEMO_LOGIN_DISABLED, msg::demo_real_account());
     }
     TRY(const std::string token, payments::begin_session(request.database, *user));
     net::HttpResponse out = json("{}");

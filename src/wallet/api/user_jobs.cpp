@@ -8,27 +8,27 @@
 namespace otento::api {
 namespace {
 
-payments::Outcome<bool> sweep_merged_coins(Context& context, sql::Database& database) {
-    const auto balance_of = [&](const Address& address) -> payments::Outcome<uint256> {
+Outcome<bool> sweep_merged_coins(Context& context, sql::Database& database) {
+    const auto balance_of = [&](const Address& address) -> Outcome<uint256> {
         const auto words = context.with_node([&](coin::NodeClient& node) {
             return node.call(context.coin.contract, {coin::balance_of(address), coin::paused()});
         });
         if (!words) {
-            return Err(payments::Error(payments::CHAIN_UNAVAILABLE, words.error()));
+            return fail(CHAIN_UNAVAILABLE, words.error());
         }
         return (*words)[1].is_zero() ? (*words)[0] : uint256{};
     };
     return payments::sweep_merged_accounts(database, context.signer(), context.coin, balance_of);
 }
 
-payments::Outcome<bool> end_old_roles(Context& context, sql::Database& database) {
+Outcome<bool> end_old_roles(Context& context, sql::Database& database) {
     TRY_VOID(payments::end_unconfirmed_roles(database, context.settings.access.login,
                                              payments::now_ms()));
     return false;
 }
 
 /// Repeats the check at the start, which a separate signer may have missed or may fail later.
-payments::Outcome<bool> check_signer(Context& context, sql::Database& database) {
+Outcome<bool> check_signer(Context& context, sql::Database& database) {
     TRY_VOID(payments::check_master_key(database, context.signer()));
     return false;
 }

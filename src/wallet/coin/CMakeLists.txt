@@ -7,7 +7,7 @@ add_custom_command(OUTPUT ${artifact}
   VERBATIM)
 
 otento_module(coin
-  DEPS client types
+  DEPS client types messages
   LIBS fmt::fmt
   SOURCES abi.cpp coin.cpp node_client.cpp ${artifact}
   TESTS coin_test.cpp node_client_test.cpp)

@@ -160,32 +160,29 @@ std::string describe_revert(BytesView data, unsigned decimals) {
     };
     const auto is = [&](std::string_view signature) { return is_error(data, signature); };
     if (is("ERC20InsufficientBalance(address,uint256,uint256)")) {
-        return fmt::format("insufficient funds: the balance is {}, but {} is required", argument(1),
-                           argument(2));
+        return msg::revert_balance({.balance = argument(1), .needed = argument(2)});
     }
     if (is("AllowanceExceeded(address,uint256,uint256)")) {
-        return fmt::format("bonus allowance exceeded: {} remains, but {} is required", argument(1),
-                           argument(2));
+        return msg::revert_allowance({.left = argument(1), .needed = argument(2)});
     }
     if (is("ReferenceUsed(bytes32)")) {
-        return "duplicate payment: the contract has already executed a payment with this ID";
+        return msg::revert_duplicate();
     }
     if (is("BonusToOneself(address)")) {
-        return "you cannot give a bonus to yourself";
+        return msg::self_bonus();
     }
     if (is("EnforcedPause()")) {
-        return "the coin is paused: payments fail until an administrator resumes it";
+        return msg::revert_paused();
     }
     if (is("ExpectedPause()")) {
-        return "cannot resume the coin because it is not paused";
+        return msg::revert_not_paused();
     }
     if (is_unauthorized(data)) {
-        return "the treasury key lacks the contract role that this operation requires";
+        return msg::revert_role();
     }
     return data.empty()
-               ? "the transaction reverted without giving a reason"
-               : fmt::format("the transaction reverted with an unrecognized contract error: {}",
-                             to_hex0x(data));
+               ? msg::revert_without_reason()
+               : msg::revert_unknown({.data = to_hex0x(data)});
 }
 
 }  // namespace otento::coin

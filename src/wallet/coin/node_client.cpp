@@ -206,12 +206,11 @@ Result<NodeClient::Responses, std::string> NodeClient::exchange(Batch& batch) {
         auto document = jsonrpc::parse(*std::move(response), RESPONSE_LIMITS);
         if (!document) {
             return Err(
-                std::string("the node's response is not valid JSON; check that --nodes lists "
-                            "JSON-RPC endpoints"));
+                msg::node_response_invalid());
         }
         return Responses(*std::move(document), batch.size());
     }
-    return Err(fmt::format("no blockchain node is responding: {}", last_error));
+    return Err(msg::nodes_unavailable({.cause = last_error}));
 }
 
 template <typename T, typename Add, typename Read>
@@ -279,14 +278,12 @@ Result<std::vector<uint256>, std::string> NodeClient::call(const Address& contra
         [&](const Responses& responses, size_t first) -> Result<uint256, std::string> {
             const auto result = responses.result(first);
             if (!result) {
-                return Err("the node could not read the coin contract: " + result.error());
+                return Err(msg::contract_unreadable({.cause = result.error()}));
             }
             const auto number = word_at(from_hex(result->text()).value_or(Bytes{}), 0);
             if (!number) {
                 return Err(
-                    fmt::format("the chain has no coin contract at {}; check that --nodes points "
-                                "to the chain on which the coin was deployed",
-                                to_hex0x(contract)));
+                    msg::contract_missing({.address = to_hex0x(contract)}));
             }
             return *number;
         });

@@ -62,7 +62,7 @@ std::vector<std::pair<std::string, uint256>> limits_of(const PolicyOptions& poli
 }
 
 SignError storage_error(const sql::Failure& failure) {
-    return {"the signer cannot store its daily totals: " + failure.text};
+    return {msg::signer_totals_failed({.cause = failure.text})};
 }
 
 /// Makes other signers wait until the current transaction ends, as SQLite always does.

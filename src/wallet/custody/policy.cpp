@@ -77,8 +77,7 @@ std::optional<uint256> sum_of_array(BytesView arguments, const uint256& offset) 
 Result<AuthorizedCall, std::string> authorize_call(const SignRequest& request) {
     const Function* const function = function_of(request.data);
     if (function == nullptr || !function->allows(request.owner)) {
-        return Err(std::string(
-            "the signing policy does not allow this account to call this contract function"));
+        return Err(msg::signing_forbidden());
     }
     if (function->amount == Amount::none) {
         return AuthorizedCall{};

@@ -196,7 +196,7 @@ Result<jsonrpc::Document, SignError> RemoteSigner::exchange(const std::string& c
     }
     auto response = transport->exchange(call);
     if (!response) {
-        return Err(SignError{"the signer process is not responding: " + response.error().detail});
+        return Err(SignError{msg::signer_unavailable({.cause = response.error().detail})});
     }
     idle_transports_.with([&](auto& idle) { idle.push_back(std::move(transport)); });
     auto document = jsonrpc::parse(*std::move(response));

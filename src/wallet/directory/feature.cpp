@@ -8,14 +8,14 @@
 namespace otento::directory {
 namespace {
 
-payments::Outcome<bool> review_last_admin(api::Context& context, sql::Database& database) {
+Outcome<bool> review_last_admin(api::Context& context, sql::Database& database) {
     const auto ended = end_kept_admin_role({.database = database,
                                             .signer = context.signer(),
                                             .admin = {.id = payments::TREASURY_ID},
                                             .admin_group = context.settings.admin_group,
                                             .auditor_group = context.settings.auditor_group});
     if (!ended) {
-        return Err(payments::Error(payments::INTERNAL_ERROR, ended.error().detail));
+        return fail(INTERNAL_ERROR, ended.error().detail);
     }
     return false;
 }

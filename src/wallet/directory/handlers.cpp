@@ -58,7 +58,7 @@ HandlerResult post_profile(Request& request) {
 HandlerResult get_user_for_admin(Request& request) {
     TRY(const auto user, payments::find_user(request.database, request.value("person")));
     if (!user || user->id == payments::TREASURY_ID) {
-        return Err(payments::Error(payments::USER_NOT_FOUND, "no user has this ID"));
+        return fail(USER_NOT_FOUND, msg::user_not_found());
     }
     TRY(const bool managed, is_managed(request.database, user->id));
     TRY(const api::Balances balances,

@@ -9,8 +9,6 @@
 namespace otento::directory {
 namespace {
 
-using payments::Error;
-using payments::Outcome;
 using payments::User;
 
 /// The number of departments that a search reads at a time.
@@ -24,9 +22,7 @@ Outcome<void> check_department_change(sql::Database& database, const User& user,
                                       const std::string& department) {
     TRY(const bool managed, is_managed(database, user.id));
     if (managed) {
-        return Err(Error(PROFILE_MANAGED,
-                         "your department comes from the company's directory; ask an "
-                         "administrator to change it there"));
+        return fail(PROFILE_MANAGED, msg::department_managed());
     }
     // Joining or leaving such a department could raise the user's own allowance.
     TRY(const auto overrides,
@@ -34,9 +30,7 @@ Outcome<void> check_department_change(sql::Database& database, const User& user,
             "SELECT 1 FROM allowance_overrides WHERE person = '' AND department IN ($1, $2)",
             {user.department, department}));
     if (!overrides.empty()) {
-        return Err(Error(PROFILE_MANAGED,
-                         "one of these departments has its own allowance; ask an administrator to "
-                         "change your department"));
+        return fail(PROFILE_MANAGED, msg::department_has_allowance());
     }
     return {};
 }
@@ -69,8 +63,8 @@ Outcome<void> change_picture(sql::Database& database, const std::string& user_id
 Outcome<User> change_profile(sql::Database& database, const std::string& user_id,
                              const ProfileChange& change) {
     if (change.language && !change.language->empty() &&
-        !payments::language_from(*change.language)) {
-        return Err(Error(payments::INVALID_REQUEST, "the language must be en or ja"));
+        !language_from(*change.language)) {
+        return fail(INVALID_REQUEST, "the language must be en or ja");
     }
     return sql::transact(database, [&]() -> Outcome<User> {
         TRY(User user, find_profile(database, user_id));
@@ -98,7 +92,7 @@ Outcome<User> find_profile(sql::Database& database, const std::string& user_id) 
         TRY(user, payments::find_user(database, user->merged_into));
     }
     if (!user || user->id == payments::TREASURY_ID) {
-        return Err(Error(payments::USER_NOT_FOUND, "no user has this ID"));
+        return fail(USER_NOT_FOUND, msg::user_not_found());
     }
     return *std::move(user);
 }

@@ -13,16 +13,16 @@ struct ProfileChange {
     std::optional<std::string> language{};  ///< "en", "ja", or empty for the company's default.
 };
 /// Applies a change completely or not at all, and returns the updated user.
-[[nodiscard]] payments::Outcome<payments::User> change_profile(sql::Database& database,
+[[nodiscard]] Outcome<payments::User> change_profile(sql::Database& database,
                                                                const std::string& user_id,
                                                                const ProfileChange& change);
 
 /// Returns the user with this ID, or the account into which they were merged. Fails with
 /// USER_NOT_FOUND.
-[[nodiscard]] payments::Outcome<payments::User> find_profile(sql::Database& database,
+[[nodiscard]] Outcome<payments::User> find_profile(sql::Database& database,
                                                              const std::string& user_id);
 /// Returns true if SCIM is enabled and provisions this user.
-[[nodiscard]] payments::Outcome<bool> is_managed(sql::Database& database,
+[[nodiscard]] Outcome<bool> is_managed(sql::Database& database,
                                                  const std::string& user_id);
 
 struct Department {
@@ -35,7 +35,7 @@ struct DepartmentQuery {
     size_t limit = 0;
 };
 /// Returns the departments that have enabled users, sorted by name.
-[[nodiscard]] payments::Outcome<std::vector<Department>> list_departments(
+[[nodiscard]] Outcome<std::vector<Department>> list_departments(
     sql::Database& database, const DepartmentQuery& query);
 
 }  // namespace otento::directory

@@ -79,14 +79,14 @@ ScimResult<void> assign_group_role(const ScimContext& context, const User& accou
     if (role == Role::admin) {
         TRY_VOID(record_scim_event(
             context,
-            fmt::format("SCIM added {} to the administrators' group", account_label(account))));
+            msg::scim_added_admin({.user = account_label(account)})));
         TRY_VOID(
             payments::request_user_update(context.database, context.admin, account.id, change));
         return {};
     }
     TRY_VOID(payments::update_user(context.database, account.id, change));
     return record_scim_event(
-        context, fmt::format("SCIM gave {} the role {}", account_label(account), to_string(role)));
+        context, msg::scim_gave_role({.role = to_string(role), .user = account_label(account)}));
 }
 
 }  // namespace
@@ -109,7 +109,7 @@ ScimResult<void> enable_account(const ScimContext& context, const std::string& a
     }
     TRY_VOID(payments::update_user(database, account.id, {.role = Role::user, .active = true}));
     TRY_VOID(require_new_login(context, account));
-    TRY_VOID(record_scim_event(context, fmt::format("SCIM enabled {}", account_label(account))));
+    TRY_VOID(record_scim_event(context, msg::scim_enabled({.user = account_label(account)})));
     TRY_VOID(payments::mark_as_rehired(database, context.admin, account, is_proven));
     TRY(const auto in_group,
         database.run("SELECT 1 FROM scim_users WHERE person = $1 AND group_role = 'admin'",
@@ -142,7 +142,7 @@ ScimResult<void> disable_account(const ScimContext& context, const std::string& 
     if (!account.active) {
         return {};
     }
-    return record_scim_event(context, fmt::format("SCIM disabled {}", account_label(account)));
+    return record_scim_event(context, msg::scim_disabled({.user = account_label(account)}));
 }
 
 ScimResult<Role> role_of_group(const ScimContext& context, const std::string& group_id) {
@@ -177,9 +177,7 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
         if (is_last) {
             TRY_VOID(payments::write_metadata(database, LAST_ADMIN_KEY, user_id));
             return record_scim_event(
-                context, fmt::format("SCIM removed {} from the administrators' group, but the last "
-                                     "administrator keeps the role",
-                                     account_label(account)));
+                context, msg::scim_kept_last_admin({.user = account_label(account)}));
         }
         TRY_VOID(cancel_admin_proposal(context, account.id));
     }

@@ -282,13 +282,12 @@ ScimResult<void> copy_attributes(const ScimContext& context, const std::string& 
         if (!user.before.values.empty()) {
             TRY_VOID(payments::record_audit_event(
                 context.database, context.admin,
-                fmt::format("SCIM gave {} the name \"{}\" and the department \"{}\"",
-                            account_label(before), after.name, after.department)));
+                msg::scim_changed_profile({.department = after.department, .name = after.name, .user = account_label(before)})));
         }
     }
     const std::string& tag = user.after.text("preferredLanguage");
     const std::string language = lowercase(tag.substr(0, tag.find_first_of("-_,;")));
-    if (!before.language && payments::language_from(language) &&
+    if (!before.language && language_from(language) &&
         tag != user.before.text("preferredLanguage")) {
         TRY_VOID(context.database.run("UPDATE people SET language = $2 WHERE id = $1",
                                       {before.id, language}));

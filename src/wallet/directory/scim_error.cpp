@@ -4,7 +4,7 @@
 
 namespace otento::directory {
 
-ScimError::ScimError(payments::Error error)
+ScimError::ScimError(Error error)
     : status(api::error_response(error).status), detail(std::move(error.text)) {}
 
 }  // namespace otento::directory

@@ -1,7 +1,7 @@
 // The errors of SCIM requests (RFC 7644, 3.12).
 #pragma once
 
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 namespace otento::directory {
 
@@ -24,8 +24,8 @@ struct ScimError {
     ScimError(std::string_view scim_type, std::string text)
         : status(scim_type == UNIQUENESS ? 409 : 400), type(scim_type), detail(std::move(text)) {}
     // These conversions are implicit, so that TRY can propagate the errors of other modules.
-    ScimError(payments::Error error);
-    ScimError(sql::Failure failure) : ScimError(payments::Error(std::move(failure))) {}
+    ScimError(Error error);
+    ScimError(sql::Failure failure) : ScimError(Error(std::move(failure))) {}
 };
 
 template <typename T>

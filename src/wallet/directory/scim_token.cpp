@@ -9,7 +9,6 @@
 namespace otento::directory {
 namespace {
 
-using payments::Outcome;
 using payments::User;
 
 /// The precision of the time of the last request, which spares most reads a write.
@@ -28,7 +27,7 @@ Outcome<std::string> create_scim_token(sql::Database& database, const User& admi
         TRY_VOID(database.run(
             "INSERT INTO scim_tokens(hash, person, created_ms, used_ms) VALUES ($1, $2, $3, 0)",
             {hash_of_scim_token(token), admin.id, static_cast<int64_t>(payments::now_ms())}));
-        TRY_VOID(payments::record_audit_event(database, admin, "created a SCIM token"));
+        TRY_VOID(payments::record_audit_event(database, admin, msg::created_scim_token()));
         return token;
     });
 }
@@ -39,7 +38,7 @@ Outcome<void> delete_scim_token(sql::Database& database, const User& admin) {
         if (deleted.empty()) {
             return {};
         }
-        return payments::record_audit_event(database, admin, "disabled SCIM");
+        return payments::record_audit_event(database, admin, msg::disabled_scim());
     });
 }
 

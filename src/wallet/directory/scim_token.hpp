@@ -6,14 +6,14 @@
 namespace otento::directory {
 
 /// Creates the token, which replaces an earlier one, and returns its secret.
-[[nodiscard]] payments::Outcome<std::string> create_scim_token(sql::Database& database,
+[[nodiscard]] Outcome<std::string> create_scim_token(sql::Database& database,
                                                                const payments::User& admin);
 /// Deletes the token. Provisioned users and groups stay.
-[[nodiscard]] payments::Outcome<void> delete_scim_token(sql::Database& database,
+[[nodiscard]] Outcome<void> delete_scim_token(sql::Database& database,
                                                         const payments::User& admin);
 /// Returns the administrator who created a token, or nothing if the token is not the current one.
 /// Records the time of the request.
-[[nodiscard]] payments::Outcome<std::optional<payments::User>> use_scim_token(
+[[nodiscard]] Outcome<std::optional<payments::User>> use_scim_token(
     sql::Database& database, std::string_view token);
 
 struct ScimStatus {
@@ -23,6 +23,6 @@ struct ScimStatus {
     uint64_t users = 0;
     uint64_t groups = 0;
 };
-[[nodiscard]] payments::Outcome<ScimStatus> read_scim_status(sql::Database& database);
+[[nodiscard]] Outcome<ScimStatus> read_scim_status(sql::Database& database);
 
 }  // namespace otento::directory

@@ -95,7 +95,7 @@ ScimResult<void> start_provisioning(const ScimContext& context, const payments::
                                     bool is_active) {
     TRY_VOID(
         payments::record_audit_event(context.database, context.admin,
-                                     fmt::format("SCIM provisioned {}", account_label(account))));
+                                     msg::scim_provisioned({.user = account_label(account)})));
     // An account that an administrator has disabled stays disabled.
     if (!is_active) {
         TRY_VOID(disable_account(context, account.id));

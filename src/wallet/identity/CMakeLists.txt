@@ -1,5 +1,5 @@
 otento_module(identity
-  DEPS jwt net
+  DEPS jwt net messages
   LIBS OpenSSL::Crypto fmt::fmt
   SOURCES provider.cpp
   TESTS provider_test.cpp)

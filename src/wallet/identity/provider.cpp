@@ -98,9 +98,7 @@ Result<void, std::string> check_client(Value claims, const ProviderOptions& opti
         const std::string client = string_claim(claims, name);
         if (!client.empty() && client != options.client &&
             std::ranges::count(options.other_clients, client) == 0) {
-            return Err(fmt::format(
-                "the token was issued to the application '{}', which --other-clients does not list",
-                client));
+            return Err(msg::token_of_other_client({.client = client}));
         }
     }
     return {};

@@ -1,5 +1,5 @@
 otento_module(money
-  DEPS text
+  DEPS text messages
   LIBS fmt::fmt
   SOURCES amount.cpp csv.cpp
   TESTS amount_test.cpp csv_test.cpp)

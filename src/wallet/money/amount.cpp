@@ -96,7 +96,7 @@ Result<DecimalParts, std::string> split(const std::string& text, std::string_vie
     const auto count = [&](char c) { return std::ranges::count(text, c); };
     const size_t last_point = text.rfind('.');
     const size_t last_comma = text.rfind(',');
-    const auto unreadable = [&] { return Err(fmt::format("\"{}\" is not a valid amount", input)); };
+    const auto unreadable = [&] { return Err(msg::amount_invalid({.text = input})); };
     size_t decimal = std::string::npos;
     if (last_point != std::string::npos && last_comma != std::string::npos) {
         decimal = std::max(last_point, last_comma);
@@ -105,8 +105,7 @@ Result<DecimalParts, std::string> split(const std::string& text, std::string_vie
         const bool three = text.size() - decimal - 1 == 3;
         const bool could_be_thousands = three && decimal <= 3 && text[0] != '0';
         if (could_be_thousands && (text[decimal] == '.' || decimals >= 3)) {
-            return Err(fmt::format(
-                "\"{}\" is an ambiguous amount: write it without a thousands separator", input));
+            return Err(msg::amount_ambiguous({.text = input}));
         }
         if (could_be_thousands) {
             // The coin has fewer than three decimals, so the comma must separate thousands.
@@ -135,15 +134,15 @@ Result<DecimalParts, std::string> split(const std::string& text, std::string_vie
 Result<uint256, std::string> parse_amount(std::string_view input, unsigned decimals) {
     std::string text = input.size() > INPUT_BYTES_MAX ? std::string() : to_ascii(input);
     if (text.starts_with('-')) {
-        return Err(std::string("an amount cannot be negative"));
+        return Err(msg::amount_negative());
     }
     if (text.starts_with('+')) {
         text.erase(0, 1);
     }
     if (text.empty()) {
         return Err(input.empty()
-                       ? std::string("an amount is required")
-                       : fmt::format("\"{}\" is not a valid amount", input.substr(0, 60)));
+                       ? msg::amount_required()
+                       : msg::amount_invalid({.text = input.substr(0, 60)}));
     }
     TRY(DecimalParts parts, split(text, input, decimals));
     while (parts.fraction.size() > decimals && parts.fraction.ends_with('0')) {
@@ -152,13 +151,13 @@ Result<uint256, std::string> parse_amount(std::string_view input, unsigned decim
     if (parts.fraction.size() > decimals) {
         return Err(
             decimals == 0
-                ? std::string("the amount must be a whole number: this coin has no decimal places")
-                : fmt::format("the amount may have at most {} decimal places", decimals));
+                ? msg::amount_not_whole()
+                : msg::amount_too_precise({.max = decimals}));
     }
     parts.fraction.resize(decimals, '0');
     const auto amount = uint256::parse(parts.integer + parts.fraction);
     if (!amount) {
-        return Err(fmt::format("the amount {} is too large", parts.integer));
+        return Err(msg::amount_too_large({.text = parts.integer}));
     }
     return *amount;
 }

@@ -12,7 +12,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Outcome;
 using payments::User;
 
 constexpr std::string_view SELECT_CURSOR = R"(

@@ -47,7 +47,7 @@ struct Batch {
 /// Returns the next batch of a queue.
 /// @param recovered_block  Entries up to this block that have no payment are history that the index
 ///                         has recovered after a database restore, and are left out.
-[[nodiscard]] payments::Outcome<Batch> read_batch(sql::Database& database, Queue queue,
+[[nodiscard]] Outcome<Batch> read_batch(sql::Database& database, Queue queue,
                                                   uint64_t recovered_block);
 
 }  // namespace otento::notify

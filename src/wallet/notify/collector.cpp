@@ -9,7 +9,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Outcome;
 using payments::User;
 
 constexpr std::string_view RESERVE_NUMBERS = R"(

@@ -12,7 +12,7 @@ inline constexpr int64_t NOTIFICATION_RETENTION_MS = int64_t{90} * 86'400'000;
 
 /// Stores a batch's notifications and messages and marks it as handled, in one transaction. A batch
 /// that is stored again, also by another instance, adds nothing.
-[[nodiscard]] payments::Outcome<void> store_batch(sql::Database& database, const Batch& batch,
+[[nodiscard]] Outcome<void> store_batch(sql::Database& database, const Batch& batch,
                                                   const Options& options,
                                                   const payments::Coin& coin);
 
@@ -22,9 +22,9 @@ struct PendingWork {
     std::vector<std::string> due_destinations{};  ///< Those that have a message to send now.
 };
 /// Finds out with one query whether there is anything to do, apart from new entries.
-[[nodiscard]] payments::Outcome<PendingWork> read_pending_work(sql::Database& database);
+[[nodiscard]] Outcome<PendingWork> read_pending_work(sql::Database& database);
 
 /// Deletes some of the rows that have expired at `now_ms`. Returns true if more may remain.
-[[nodiscard]] payments::Outcome<bool> delete_expired(sql::Database& database, uint64_t now_ms);
+[[nodiscard]] Outcome<bool> delete_expired(sql::Database& database, uint64_t now_ms);
 
 }  // namespace otento::notify

@@ -18,8 +18,8 @@ constexpr size_t BASE64_LINE_CHARACTERS = 76;
 /// The parts are in base64, which cannot contain this text.
 constexpr std::string_view PART_BOUNDARY = "=_otento_=";
 
-constexpr payments::Wording OPEN_LABEL{"Open the wallet", "ウォレットを開く"};
-constexpr payments::Wording SETTINGS_LABEL{"Change your notification settings",
+constexpr Wording OPEN_LABEL{"Open the wallet", "ウォレットを開く"};
+constexpr Wording SETTINGS_LABEL{"Change your notification settings",
                                            "通知の設定を変更する"};
 
 /// Returns true for the form dot-atom of RFC 5322, 3.2.3.

@@ -1,7 +1,7 @@
 // Writes a notification as an email (RFC 5322) with a plain and an HTML part (RFC 2046).
 #pragma once
 
-#include <wallet/payments/language.hpp>
+#include <wallet/messages/language.hpp>
 
 #include <cstdint>
 #include <string>
@@ -14,7 +14,7 @@ struct Email {
     std::string from{};  ///< Must be deliverable, like `to`.
     std::string to{};
     uint64_t at_ms = 0;
-    payments::Language language = payments::Language::en;
+    Language language = Language{};
     std::string sentence{};  ///< The subject and the first paragraph.
     std::string quote{};     ///< What the other user wrote, or empty.
     std::string link{};

@@ -8,7 +8,7 @@ namespace otento::notify {
 namespace {
 
 /// Wakes the module's own threads, and passes their errors on to the log.
-payments::Outcome<bool> run_notification_job(api::Context& context, sql::Database&) {
+Outcome<bool> run_notification_job(api::Context& context, sql::Database&) {
     Service& service = Service::of(context);
     service.wake(context);
     if (auto error = service.take_error()) {

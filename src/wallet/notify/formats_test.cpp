@@ -91,9 +91,9 @@ TEST(Wording, names_the_last_day_of_an_allowance_in_the_company_time_zone) {
     const Notification renewal{.type = std::string(payments::ALLOWANCE_RENEWED),
                                .subject = "1801407600000",
                                .amount = uint256(100)};
-    EXPECT_EQ(describe(renewal, {coin, company, payments::Language::en}).sentence,
+    EXPECT_EQ(describe(renewal, {coin, company, Language{}}).sentence,
               "You have 100 SUN to give to colleagues until January 31.");
-    EXPECT_EQ(describe(renewal, {coin, company, payments::Language::ja}).sentence,
+    EXPECT_EQ(describe(renewal, {coin, company, Language::ja}).sentence,
               "贈れるコインが100 SUNになりました。1月31日まで使えます。");
 }
 
@@ -101,7 +101,7 @@ TEST(Wording, has_both_languages_for_every_event) {
     using namespace payments;
     const Coin coin;
     const Company company;
-    for (const Language language : {Language::en, Language::ja}) {
+    for (const Language language : {Language{}, Language::ja}) {
         std::set<std::string> sentences;
         for (const std::string_view type :
              {std::string_view("unknown"), REACTION_ADDED, POST_REPORTED, POST_HIDDEN,

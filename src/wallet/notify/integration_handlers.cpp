@@ -16,7 +16,6 @@ namespace {
 
 using api::HandlerResult;
 using api::Request;
-using payments::Error;
 
 constexpr uint64_t TEST_EMAIL_WAIT_MS = 12'000;
 
@@ -44,7 +43,7 @@ HandlerResult post_integrations(Request& request) {
         TRY_VOID(write_slack_channel(request.database, channel));
         TRY_VOID(payments::record_audit_event(
             request.database, request.caller(),
-            fmt::format("changed the settings: {}", "slackChannel=" + channel)));
+            msg::changed_settings({.changes = "slackChannel=" + channel})));
         return get_integrations(request);
     });
 }
@@ -64,11 +63,10 @@ net::HttpResponse test_email_response(const std::string& to,
 HandlerResult post_test_email(Request& request) {
     Service& service = Service::of(request.context);
     if (service.options().smtp.url.empty()) {
-        return Err(Error(EMAIL_UNAVAILABLE,
-                         "the wallet has no mail server; set --smtp-url and --smtp-from"));
+        return fail(EMAIL_UNAVAILABLE, msg::mail_not_configured());
     }
     if (!request.caller().email_trusted) {
-        return Err(Error(EMAIL_UNAVAILABLE, "your account has no verified email address"));
+        return fail(EMAIL_UNAVAILABLE, msg::no_verified_email());
     }
     TRY(const std::string id, queue_test_email(request.database, request.caller().id));
     service.wake(request.context);
@@ -128,8 +126,7 @@ HandlerResult post_webhook(Request& request) {
                            Service::of(request.context).options().allow_private_webhooks));
         TRY_VOID(payments::record_audit_event(
             request.database, request.caller(),
-            fmt::format("added a webhook at {} for the events {}", host_of(url),
-                        fmt::join(webhook.topics, ", "))));
+            msg::added_webhook({.events = fmt::join(webhook.topics, ", "), .host = host_of(url)})));
         jsonrpc::Writer out;
         write_webhook_fields(out.begin_object(), webhook, {});
         out.key("secret").string(std::string(SECRET_PREFIX) + webhook.secret);
@@ -142,7 +139,7 @@ HandlerResult post_webhook_delete(Request& request) {
         TRY(const std::string url, delete_webhook(request.database, request.value("id")));
         TRY_VOID(
             payments::record_audit_event(request.database, request.caller(),
-                                         fmt::format("deleted a webhook at {}", host_of(url))));
+                                         msg::deleted_webhook({.host = host_of(url)})));
         return api::json("{}");
     });
 }

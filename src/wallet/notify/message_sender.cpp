@@ -11,10 +11,9 @@
 namespace otento::notify {
 namespace {
 
-using payments::Outcome;
 using payments::User;
 
-constexpr payments::Wording TEST_SENTENCE{"This is a test email from the wallet.",
+constexpr Wording TEST_SENTENCE{"This is a test email from the wallet.",
                                           "ウォレットからのテストメールです。"};
 
 Attempt not_sent() {
@@ -31,7 +30,7 @@ std::string slack_text_of(const Description& text, const std::string& public_url
 Outcome<Attempt> MessageSender::send(const Delivery& delivery) const {
     if (payments::now_ms() > delivery.created_ms + DELIVERY_TIME_MAX_MS) {
         return Attempt{Attempt::Status::failed,
-                       "a message could not be delivered within three days"};
+                       msg::delivery_expired()};
     }
     if (delivery.notification != 0) {
         return send_notification(delivery);
@@ -89,7 +88,7 @@ Attempt MessageSender::send_email(const Delivery& delivery, const User& user,
     const std::string to = payments::normalize_email(user.email);
     if (!is_deliverable_address(to)) {
         return {Attempt::Status::failed,
-                "a user's email address has characters that the wallet cannot send to"};
+                msg::email_not_ascii()};
     }
     return transport.send_mail(options.smtp, to,
                                encode_email({.id = delivery.id,

@@ -18,16 +18,16 @@ struct MessageSender {
     Transport& transport;
 
     /// Makes one attempt. Fails only after a database error.
-    [[nodiscard]] payments::Outcome<Attempt> send(const Delivery& delivery) const;
+    [[nodiscard]] Outcome<Attempt> send(const Delivery& delivery) const;
 
   private:
-    [[nodiscard]] payments::Outcome<Attempt> send_test_email(const Delivery& delivery) const;
-    [[nodiscard]] payments::Outcome<Attempt> send_notification(const Delivery& delivery) const;
-    [[nodiscard]] payments::Outcome<Attempt> send_to_channel(const Notification& bonus,
+    [[nodiscard]] Outcome<Attempt> send_test_email(const Delivery& delivery) const;
+    [[nodiscard]] Outcome<Attempt> send_notification(const Delivery& delivery) const;
+    [[nodiscard]] Outcome<Attempt> send_to_channel(const Notification& bonus,
                                                              const Audience& audience) const;
-    [[nodiscard]] payments::Outcome<Attempt> send_direct_message(const payments::User& user,
+    [[nodiscard]] Outcome<Attempt> send_direct_message(const payments::User& user,
                                                                  const Description& text) const;
-    [[nodiscard]] payments::Outcome<Attempt> send_to_webhook(const Delivery& delivery) const;
+    [[nodiscard]] Outcome<Attempt> send_to_webhook(const Delivery& delivery) const;
     [[nodiscard]] Attempt send_email(const Delivery& delivery, const payments::User& user,
                                      const Description& text, const Audience& audience) const;
 };

@@ -15,7 +15,7 @@ using api::Request;
 constexpr uint64_t NOTIFICATION_PAGE_DEFAULT = 20;
 constexpr uint64_t NOTIFICATION_PAGE_MAX = 100;
 
-payments::Outcome<void> write_notification(jsonrpc::Writer& out, const api::Request& request,
+Outcome<void> write_notification(jsonrpc::Writer& out, const api::Request& request,
                                            const Notification& notification,
                                            const Audience& audience) {
     TRY(const bool hidden, is_about_hidden_post(request.database, notification));

@@ -7,7 +7,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Outcome;
 
 constexpr size_t CHANNEL_BYTES_MAX = 250;
 
@@ -144,9 +143,7 @@ Outcome<void> write_slack_channel(sql::Database& database, const std::string& ch
     };
     if (channel.size() > CHANNEL_BYTES_MAX || channel == "#" ||
         std::ranges::any_of(channel, is_forbidden)) {
-        return Err(payments::Error(
-            payments::INVALID_REQUEST,
-            "the Slack channel must be an ID such as C0123456789 or a name such as #thanks"));
+        return fail(INVALID_REQUEST, msg::slack_channel_invalid());
     }
     TRY_VOID(database.run("UPDATE notification_state SET slack_channel = $1", {channel}));
     return {};

@@ -11,7 +11,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Outcome;
 
 constexpr uint64_t BACKOFF_MAX_MS = 3'600'000;
 /// The longest pause of an unavailable destination, unless its server asks for more.

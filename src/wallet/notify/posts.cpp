@@ -6,7 +6,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Outcome;
 
 /// Follows the columns of a recipient. It finds no row for a bonus that is a post by itself.
 constexpr std::string_view POST_RECIPIENTS = R"(, b.state

@@ -10,8 +10,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Error;
-using payments::Outcome;
 
 /// How often the collector checks in memory whether the index has advanced.
 constexpr std::chrono::milliseconds COLLECTOR_TICK{200};
@@ -191,10 +189,10 @@ Outcome<std::optional<payments::User>> Service::match_chat_user(sql::Database& d
     }
     const auto email = slack_.find_email(chat_account);
     if (!email) {
-        return Err(Error(SLACK_UNAVAILABLE, email.error().error));
+        return fail(SLACK_UNAVAILABLE, email.error().error);
     }
     auto payee = payments::find_payee(database, *email);
-    if (!payee && payee.error().code == payments::DATABASE_ERROR) {
+    if (!payee && payee.error().code == DATABASE_ERROR) {
         return Err(std::move(payee).error());
     }
     // A former address may belong to another person by now.

@@ -25,14 +25,14 @@ class Service final : public api::Notifier {
     void wake(api::Context& context);
     void stop() override;
 
-    [[nodiscard]] payments::Outcome<std::optional<payments::User>> match_chat_user(
+    [[nodiscard]] Outcome<std::optional<payments::User>> match_chat_user(
         sql::Database& database, const std::string& chat_account) override;
-    [[nodiscard]] payments::Outcome<api::DeliveryCounts> count_deliveries(
+    [[nodiscard]] Outcome<api::DeliveryCounts> count_deliveries(
         sql::Database& database) override;
 
     [[nodiscard]] const Options& options() const noexcept { return options_; }
     /// Returns the threads' latest error since the previous call, if there is one.
-    [[nodiscard]] std::optional<payments::Error> take_error();
+    [[nodiscard]] std::optional<Error> take_error();
 
   private:
     /// What the collecting thread remembers between its rounds.
@@ -45,16 +45,16 @@ class Service final : public api::Notifier {
     };
     void run_collector(api::Context& context);
     /// Does a bounded amount of each kind of work. Returns true if more is waiting.
-    [[nodiscard]] payments::Outcome<bool> run_round(api::Context& context, Progress& progress);
+    [[nodiscard]] Outcome<bool> run_round(api::Context& context, Progress& progress);
     /// Handles one batch of each of two queues. Returns true if more is waiting.
-    [[nodiscard]] payments::Outcome<bool> collect(api::Context& context, sql::Database& database,
+    [[nodiscard]] Outcome<bool> collect(api::Context& context, sql::Database& database,
                                                   std::initializer_list<Queue> queues,
                                                   Progress& progress) const;
     void start_delivery(api::Context& context, const std::string& destination);
     /// Sends a destination's messages until none is due.
-    [[nodiscard]] payments::Outcome<void> deliver(api::Context& context,
+    [[nodiscard]] Outcome<void> deliver(api::Context& context,
                                                   const std::string& destination);
-    void report(payments::Error error);
+    void report(Error error);
     void pause(uint64_t ms);
 
     const Options options_;
@@ -63,7 +63,7 @@ class Service final : public api::Notifier {
     SlackClient slack_;
     std::atomic<bool> started_ = false;
     Guarded<std::set<std::string>> busy_destinations_;
-    Guarded<std::optional<payments::Error>> error_;
+    Guarded<std::optional<Error>> error_;
     /// The collector, the three fixed destinations and the webhooks.
     api::TaskPool threads_{{.threads_max = 4 + WEBHOOKS_MAX}};
 };

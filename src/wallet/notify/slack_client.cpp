@@ -27,7 +27,7 @@ constexpr std::string_view SLACK_OUTAGES[] = {
     "token_expired",    "token_revoked"};
 
 Attempt slack_rate_limit(uint64_t wait_ms) {
-    return {Attempt::Status::unavailable, "Slack is limiting the rate of the wallet's requests",
+    return {Attempt::Status::unavailable, msg::slack_rate_limited(),
             wait_ms};
 }
 
@@ -47,8 +47,7 @@ Attempt slack_rejection(std::string_view method, std::string_view error) {
         return {skipped};
     }
     return {std::ranges::count(SLACK_OUTAGES, error) != 0 ? unavailable : failed,
-            fmt::format("Slack rejected {} with the error {}", method,
-                        payments::valid_prefix(error, SLACK_ERROR_BYTES_MAX))};
+            msg::slack_rejected({.error = payments::valid_prefix(error, SLACK_ERROR_BYTES_MAX), .method = method})};
 }
 
 }  // namespace
@@ -84,7 +83,7 @@ SlackResult<jsonrpc::Document> SlackClient::call(const std::string& method,
                                             .keep_headers = true,
                                             .interrupted = interrupted_});
     if (!response) {
-        return Err(Attempt{unavailable, "cannot reach Slack: " + response.error().text});
+        return Err(Attempt{unavailable, msg::slack_unreachable({.cause = response.error().text})});
     }
     if (response->status == 429) {
         const uint64_t wait_ms = retry_after_ms_of(*response);
@@ -96,7 +95,7 @@ SlackResult<jsonrpc::Document> SlackClient::call(const std::string& method,
     if (response->status != 200 || !document) {
         return Err(Attempt{
             unavailable,
-            fmt::format("Slack sent an unexpected response with status {}", response->status)});
+            msg::slack_unexpected({.status = response->status})});
     }
     if (jsonrpc::text_of(document->root(), "ok") != "true") {
         return Err(slack_rejection(method, jsonrpc::text_of(document->root(), "error")));

@@ -9,9 +9,9 @@ namespace {
 
 constexpr size_t APP_NAME_BYTES_MAX = 35;
 constexpr size_t COMMAND_LETTERS_MAX = 31;
-constexpr payments::Wording APP_DESCRIPTION{"Thank colleagues with coins",
+constexpr Wording APP_DESCRIPTION{"Thank colleagues with coins",
                                             "同僚に感謝のコインを贈ります"};
-constexpr payments::Wording USAGE_HINT{"@colleague 20 for the review | balance | help",
+constexpr Wording USAGE_HINT{"@colleague 20 for the review | balance | help",
                                        "@相手 20 ありがとう | 残高 | ヘルプ"};
 /// chat:write.public lets the bot post to a public channel without an invitation.
 constexpr std::string_view BOT_SCOPES[] = {"commands", "chat:write", "chat:write.public",

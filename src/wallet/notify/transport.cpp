@@ -105,26 +105,24 @@ Attempt smtp_failure(CURLcode code, long reply, bool concerns_message) {
     using enum Attempt::Status;
     if (code == CURLE_LOGIN_DENIED || reply == SMTP_LOGIN_REQUIRED) {
         return {unavailable,
-                "the mail server did not accept the wallet's login; check --smtp-user and "
-                "--smtp-password"};
+                msg::mail_login_rejected()};
     }
     if (code == CURLE_USE_SSL_FAILED) {
         return {unavailable,
-                "the mail server does not offer STARTTLS; use smtps:// or set "
-                "--smtp-allow-plaintext"};
+                msg::mail_without_starttls()};
     }
     if (concerns_message && reply >= 500) {
-        return {failed, fmt::format("the mail server rejected a message with code {}", reply)};
+        return {failed, msg::mail_rejected({.code = reply})};
     }
     if (concerns_message && reply >= 400 && reply != SMTP_CLOSING) {
-        return {deferred, fmt::format("the mail server deferred a message with code {}", reply)};
+        return {deferred, msg::mail_deferred({.code = reply})};
     }
     if (code == CURLE_SEND_ERROR && reply >= 400) {
         return {unavailable,
-                fmt::format("the mail server accepts no message, with code {}", reply)};
+                msg::mail_sender_rejected({.code = reply})};
     }
     return {unavailable,
-            fmt::format("cannot send to the mail server: {}", curl_easy_strerror(code))};
+            msg::mail_unreachable({.cause = curl_easy_strerror(code)})};
 }
 
 }  // namespace
@@ -191,7 +189,7 @@ Attempt Transport::send_mail(const SmtpOptions& smtp, const std::string& to,
                              std::string_view message) {
     if (const auto renewed = renew_mail_token(smtp); !renewed) {
         return {Attempt::Status::unavailable,
-                "cannot get a token for the mail server: " + renewed.error()};
+                msg::mail_token_failed({.cause = renewed.error()})};
     }
     CURL* const curl = prepare(smtp.url, "smtp,smtps", SMTP_TIMEOUT_MS);
     if (curl == nullptr) {
@@ -266,17 +264,16 @@ Attempt Transport::post(const WebhookRequest& request) {
     }
     if (checks.any_rejected && !checks.any_allowed) {
         return {failed,
-                "the webhook's host has a private or local address; use a public server or set "
-                "--webhooks-allow-private"};
+                msg::webhook_private()};
     }
     if (code != CURLE_OK) {
-        return {unavailable, fmt::format("cannot reach the webhook: {}", curl_easy_strerror(code))};
+        return {unavailable, msg::webhook_unreachable({.cause = curl_easy_strerror(code)})};
     }
     return {
         status == HTTP_GONE                                 ? failed
         : std::ranges::count(HTTP_BAD_CONTENT, status) != 0 ? deferred
                                                             : unavailable,
-        fmt::format("the webhook responded with status {}", status),
+        msg::webhook_status({.status = status}),
         static_cast<uint64_t>(std::clamp<curl_off_t>(retry_after_s, 0, RETRY_AFTER_MAX_S)) * 1'000};
 }
 

@@ -19,8 +19,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Error;
-using payments::Outcome;
 
 constexpr size_t WEBHOOK_URL_BYTES_MAX = 2'000;
 constexpr size_t WEBHOOK_KEY_BYTES = 32;
@@ -43,16 +41,12 @@ Outcome<void> check_webhook_url(const std::string& text, bool allow_private) {
     if (!url || url->has_login ||
         (url->scheme != "https" &&
          (url->scheme != "http" || !allow_private || !is_loopback(url->host)))) {
-        return Err(Error(INVALID_WEBHOOK,
-                         "the webhook's URL must start with https://, have at most 2000 ASCII "
-                         "characters and contain no user name or password"));
+        return fail(INVALID_WEBHOOK, msg::webhook_url_invalid());
     }
     // The transport checks every connection. This only reports an obvious case early.
     const auto address = parse_ip_address(url->host);
     if (!allow_private && address && !is_public_address(*address)) {
-        return Err(Error(INVALID_WEBHOOK,
-                         "the webhook's host has a private or local address; use a public server "
-                         "or set --webhooks-allow-private"));
+        return fail(INVALID_WEBHOOK, msg::webhook_private());
     }
     return {};
 }
@@ -128,9 +122,7 @@ Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted, bool al
     std::ranges::sort(wanted.topics);
     wanted.topics.erase(std::ranges::unique(wanted.topics).begin(), wanted.topics.end());
     if (wanted.topics.empty() || !std::ranges::includes(WEBHOOK_TOPICS, wanted.topics)) {
-        return Err(
-            Error(INVALID_WEBHOOK,
-                  "the webhook's events must be one or more of bonus, payment and redemption"));
+        return fail(INVALID_WEBHOOK, msg::webhook_events_invalid());
     }
     Bytes key(WEBHOOK_KEY_BYTES, 0);
     secure_random(key);
@@ -141,9 +133,7 @@ Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted, bool al
         TRY_VOID(lock_webhooks(database));
         TRY(const auto existing, list_webhooks(database));
         if (existing.size() >= WEBHOOKS_MAX) {
-            return Err(Error(
-                INVALID_WEBHOOK,
-                fmt::format("the wallet already has {} webhooks; delete one first", WEBHOOKS_MAX)));
+            return fail(INVALID_WEBHOOK, msg::too_many_webhooks({.count = WEBHOOKS_MAX}));
         }
         TRY_VOID(database.run(
             "INSERT INTO webhooks(id, url, topics, secret, created_ms) VALUES ($1, $2, $3, $4, $5)",
@@ -160,7 +150,7 @@ Outcome<std::string> delete_webhook(sql::Database& database, const std::string& 
         TRY(const auto rows,
             database.run("DELETE FROM webhooks WHERE id = $1 RETURNING url", {id}));
         if (rows.empty()) {
-            return Err(Error(WEBHOOK_NOT_FOUND, "no webhook has this ID"));
+            return fail(WEBHOOK_NOT_FOUND, msg::webhook_not_found());
         }
         // Without their destination, the messages are never claimed or counted, and they expire.
         TRY_VOID(database.run("DELETE FROM destinations WHERE id = $1", {id}));

@@ -20,12 +20,12 @@ struct Webhook {
 };
 
 /// Returns all webhooks, oldest first.
-[[nodiscard]] payments::Outcome<std::vector<Webhook>> list_webhooks(sql::Database& database);
+[[nodiscard]] Outcome<std::vector<Webhook>> list_webhooks(sql::Database& database);
 /// Stores a webhook with the URL and topics of `wanted`. Fails with INVALID_WEBHOOK.
-[[nodiscard]] payments::Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted,
+[[nodiscard]] Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted,
                                                         bool allow_private);
 /// Deletes a webhook, which gets no further messages. Returns its URL, or WEBHOOK_NOT_FOUND.
-[[nodiscard]] payments::Outcome<std::string> delete_webhook(sql::Database& database,
+[[nodiscard]] Outcome<std::string> delete_webhook(sql::Database& database,
                                                             const std::string& id);
 
 struct WebhookEvent {

@@ -12,8 +12,6 @@
 namespace otento::notify {
 namespace {
 
-using payments::Language;
-using payments::Wording;
 
 /// How a notification's text is shown. `in_sentence` means that the sentence has it as {text}.
 enum class TextUse { in_sentence, message, private_message };

@@ -10,7 +10,7 @@ namespace otento::notify {
 struct Audience {
     const payments::Coin& coin;
     const payments::Company& company;
-    payments::Language language;
+    Language language;
 };
 
 /// All texts are plain, and may contain what users typed.

@@ -32,8 +32,7 @@ Outcome<std::vector<std::string>> active_user_ids(sql::Database& database) {
 
 Outcome<void> validate_message(std::string_view message) {
     if (character_count(message) > ADMIN_MESSAGE_CHARACTERS_MAX) {
-        return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
-                                                      ADMIN_MESSAGE_CHARACTERS_MAX)));
+        return fail(INVALID_REQUEST, msg::message_too_long({.max = ADMIN_MESSAGE_CHARACTERS_MAX}));
     }
     return {};
 }
@@ -58,8 +57,7 @@ Outcome<Submission> grant_allowances(const AdminContext& context,
     TRY(const uint256 amount, parse_coin_amount(context.coin, amount_text));
     TRY_VOID(check_summable(amount));
     if (context.idempotency_key.empty()) {
-        return Err(
-            Error(IDEMPOTENCY_KEY_REQUIRED, "granting allowances needs an Idempotency-Key header"));
+        return fail(IDEMPOTENCY_KEY_REQUIRED, msg::allowance_needs_key());
     }
     TRY_VOID(check_idempotency_key_size(context.idempotency_key));
     std::vector<std::string> users;
@@ -71,8 +69,7 @@ Outcome<Submission> grant_allowances(const AdminContext& context,
         TRY(users, active_user_ids(context.database));
     }
     if (users.empty()) {
-        return Err(
-            Error(INVALID_REQUEST, "the list of users who receive a bonus allowance is empty"));
+        return fail(INVALID_REQUEST, msg::allowance_without_users());
     }
     return submit_or_propose(context, Kind::grant, {.amount = amount}, users,
                              user_ids ? fmt::format("{}", fmt::join(users, " ")) : "");

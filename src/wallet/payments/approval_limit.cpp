@@ -63,9 +63,7 @@ Outcome<Clearance> clear_supply_change(const AdminContext& context, const uint25
 
 Outcome<void> check_covered(const uint256& proposed, const uint256& actual) {
     if (actual > proposed) {
-        return Err(Error(PROPOSAL_GROWN,
-                         "the total has grown since the proposal was made; withdraw the proposal "
-                         "and make it again"));
+        return fail(PROPOSAL_GROWN, msg::proposal_grown());
     }
     return {};
 }
@@ -77,7 +75,7 @@ Outcome<bool> is_within_approval_limit(sql::Database& database, const uint256& a
 
 Outcome<void> check_summable(const uint256& amount) {
     if (!(amount >> SUMMABLE_BITS).is_zero()) {
-        return Err(Error(INVALID_AMOUNT, "the amount is too large"));
+        return fail(INVALID_AMOUNT, msg::total_too_large());
     }
     return {};
 }

@@ -118,7 +118,7 @@ Outcome<void> validate_proposal(sql::Database& database, Kind kind, const Action
     for (const std::string& id : user_ids) {
         TRY(const auto user, find_user(database, id));
         if (!user || id == TREASURY_ID || (!user->active && kind != Kind::burn)) {
-            return Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
+            return fail(USER_NOT_FOUND, msg::recipient_not_found());
         }
     }
     return {};
@@ -134,7 +134,7 @@ Outcome<Submission> approve_allowances(const AdminContext& context, AuditRecord 
         }
     }
     if (active.empty()) {
-        return Err(Error(USER_NOT_FOUND, "all recipients are disabled; withdraw the proposal"));
+        return fail(USER_NOT_FOUND, msg::recipients_disabled());
     }
     TRY_VOID(set_recipients(context, record.action, active));
     return carry_out(context,
@@ -173,8 +173,7 @@ Outcome<Submission> carry_out_proposal(const AdminContext& context, const Propos
 
 Error unknown_proposal_kind() {
     return Error(PROPOSAL_NOT_FOUND,
-                 "this release cannot carry out the proposal; upgrade otento-wallet or withdraw "
-                 "the proposal");
+                 msg::proposal_kind_unknown());
 }
 
 std::string make_request_id(const AdminContext& context, const Action& action,
@@ -265,8 +264,7 @@ Outcome<Submission> approve_proposal(const AdminContext& context, const std::str
             if (earlier) {
                 return *std::move(earlier);
             }
-            return Err(Error(PROPOSAL_NOT_FOUND,
-                             "proposal not found; it may have been approved or withdrawn"));
+            return fail(PROPOSAL_NOT_FOUND, msg::proposal_not_found());
         }
         TRY_VOID(check_approver(context.database, proposal->proposer_id, context.admin));
         TRY(Submission out, carry_out_proposal(context, *proposal, other_kinds));

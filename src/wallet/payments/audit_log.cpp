@@ -156,25 +156,25 @@ Outcome<std::string> describe_action(const AdminContext& context, const Action& 
                            action.note.empty() ? "" : fmt::format(", \"{}\"", action.note));
     }
     if (kind == to_string(Kind::grant)) {
-        return fmt::format("grant a bonus allowance of {} each to {}", amount, people);
+        return msg::grant_allowance({.amount = amount, .people = people});
     }
     if (kind == PAYROLL_ACTION || kind == UPLOAD_ACTION) {
         return fmt::format("{} the payroll \"{}\": {} for {}",
                            kind == UPLOAD_ACTION ? "upload" : "pay", action.note, amount, people);
     }
     if (kind == LIMIT_ACTION) {
-        return "set the approval limit to " + amount;
+        return msg::set_limit({.amount = amount});
     }
     if (kind == IMPORT_ACTION) {
-        return fmt::format("import {}", people);
+        return msg::import_people({.people = people});
     }
-    return kind == to_string(Kind::period) ? "start a new bonus period" : kind + " all payments";
+    return kind == to_string(Kind::period) ? msg::start_period() : kind + " all payments";
 }
 
 Outcome<std::string> record_action(const AdminContext& context, const AuditRecord& record) {
     TRY(std::string description, describe_action(context, record.action));
     if (record.step == Step::proposed) {
-        description = "proposed to " + description;
+        description = msg::proposed_action({.action = description});
     } else if (record.step != Step::did) {
         TRY(const std::string proposer, user_label(context.database, record.proposer_id));
         description =
@@ -225,7 +225,7 @@ Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int6
         const char* const end = query.before.data() + query.before.size();
         const auto [dot, error] = std::from_chars(query.before.data(), end, before_ms);
         if (error != std::errc() || dot == end || *dot != '.') {
-            return Err(Error(INVALID_REQUEST, "'before' must be the cursor of an audit event"));
+            return fail(INVALID_REQUEST, msg::audit_cursor_invalid());
         }
         before_id.assign(dot + 1, end);
     }

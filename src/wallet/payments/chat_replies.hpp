@@ -2,7 +2,7 @@
 // wallet instance can report the outcome later, also after a restart.
 #pragma once
 
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <vector>
 

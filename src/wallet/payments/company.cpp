@@ -32,22 +32,17 @@ bool is_color(std::string_view text) {
 
 Outcome<void> validate_values(const std::vector<CompanyValue>& values) {
     if (values.size() > COMPANY_VALUES_MAX) {
-        return Err(Error(INVALID_REQUEST,
-                         fmt::format("a company can have at most {} values", COMPANY_VALUES_MAX)));
+        return fail(INVALID_REQUEST, msg::too_many_values({.max = COMPANY_VALUES_MAX}));
     }
     std::set<std::string_view> ids{REACTION_CATEGORY};
     for (const CompanyValue& value : values) {
         if (value.id.empty() || value.id.size() > VALUE_ID_BYTES_MAX ||
             !ids.insert(value.id).second) {
-            return Err(Error(INVALID_REQUEST,
-                             "each value needs an ID of its own, which has 1 to 32 bytes and is "
-                             "not 'reaction'"));
+            return fail(INVALID_REQUEST, msg::value_id_invalid());
         }
         if (value.name.empty() ||
             std::max(value.name.size(), value.name_ja.size()) > COMPANY_NAME_BYTES_MAX) {
-            return Err(Error(
-                INVALID_REQUEST,
-                fmt::format("each value needs a name of 1 to {} bytes", COMPANY_NAME_BYTES_MAX)));
+            return fail(INVALID_REQUEST, msg::value_name_invalid({.max = COMPANY_NAME_BYTES_MAX}));
         }
     }
     return {};
@@ -55,15 +50,13 @@ Outcome<void> validate_values(const std::vector<CompanyValue>& values) {
 
 Outcome<void> validate_company(const Company& company) {
     if (company.coin_name.size() > COMPANY_NAME_BYTES_MAX) {
-        return Err(Error(INVALID_REQUEST, fmt::format("the coin's name is longer than {} bytes",
-                                                      COMPANY_NAME_BYTES_MAX)));
+        return fail(INVALID_REQUEST, msg::coin_name_too_long({.max = COMPANY_NAME_BYTES_MAX}));
     }
     if (!company.color.empty() && !is_color(company.color)) {
-        return Err(Error(INVALID_REQUEST, "the color must have the form #rrggbb"));
+        return fail(INVALID_REQUEST, msg::color_invalid());
     }
     if (cctz::time_zone zone; !load_zone(company.time_zone, zone)) {
-        return Err(Error(INVALID_REQUEST,
-                         "the time zone is unknown; use an IANA name such as Asia/Tokyo"));
+        return fail(INVALID_REQUEST, msg::time_zone_unknown());
     }
     return validate_values(company.values);
 }
@@ -98,7 +91,7 @@ Outcome<Company> read_company(sql::Database& database, const Coin& coin) {
         .logo = first.text("logo"),
         .color = first.text("color"),
         .time_zone = first.text("time_zone"),
-        .language = language_from(first.text("language")).value_or(Language::en),
+        .language = language_from(first.text("language")).value_or(Language{}),
         .leaver_balance = first.text("leaver_balance") == "burn" ? LeaverBalance::burn : LeaverBalance::keep,
         .leaver_grace_days = first.natural("leaver_grace_days")};
     for (const sql::Row& row : rows) {

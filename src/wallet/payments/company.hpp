@@ -1,7 +1,7 @@
 // The company's settings, which administrators change on the settings page.
 #pragma once
 
-#include <wallet/payments/language.hpp>
+#include <wallet/messages/language.hpp>
 #include <wallet/payments/metadata.hpp>
 
 #include <cctz/time_zone.h>
@@ -26,7 +26,7 @@ struct Company {
     std::string color{};      ///< The accent color as #rrggbb, or empty for the default.
     std::vector<CompanyValue> values{};
     std::string time_zone = "UTC";  ///< A name from the IANA time zone database.
-    Language language = Language::en;
+    Language language = Language{};
     LeaverBalance leaver_balance = LeaverBalance::keep;
     uint64_t leaver_grace_days =
         30;  ///< How long a disabled user keeps coins that are to be burned.

@@ -43,7 +43,7 @@ Outcome<std::vector<Employee>> read_employees(const table::File& file) {
         if (&first != &record && search_form(first.name) != search_form(record.name)) {
             problems.push_back(
                 {record.line,
-                 fmt::format("line {} has the same email address with another name", first.line)});
+                 msg::line_has_other_name({.line = first.line})});
         } else if (const std::string_view department = trim_spaces(record.department);
                    !department.empty()) {
             // The department decides the allowance, so the order of the lines must not choose it.
@@ -51,8 +51,7 @@ Outcome<std::vector<Employee>> read_employees(const table::File& file) {
             if (trim_spaces(other.department) != department) {
                 problems.push_back(
                     {record.line,
-                     fmt::format("line {} has the same email address with another department",
-                                 other.line)});
+                     msg::line_has_other_department({.line = other.line})});
             }
         }
         out.push_back(std::move(employee));

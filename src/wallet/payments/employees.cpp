@@ -182,9 +182,7 @@ bool is_one_line(std::string_view text, size_t bytes_max) {
 Outcome<std::string> parse_department(std::string_view text) {
     const std::string_view name = trim_spaces(text);
     if (!is_one_line(name, DEPARTMENT_BYTES_MAX)) {
-        return Err(Error(INVALID_REQUEST,
-                         fmt::format("the department must be one line of at most {} bytes",
-                                     DEPARTMENT_BYTES_MAX)));
+        return fail(INVALID_REQUEST, msg::department_invalid({.max = DEPARTMENT_BYTES_MAX}));
     }
     return std::string(name);
 }
@@ -193,9 +191,7 @@ Outcome<std::string> parse_reading(std::string_view text) {
     const std::string_view reading = trim_spaces(text);
     // With an address as the reading, a user would appear in searches for a colleague's address.
     if (!is_one_line(reading, USER_NAME_BYTES_MAX) || search_form(reading).contains('@')) {
-        return Err(Error(INVALID_REQUEST,
-                         fmt::format("the reading must be one line of at most {} bytes, without @",
-                                     USER_NAME_BYTES_MAX)));
+        return fail(INVALID_REQUEST, msg::reading_invalid({.max = USER_NAME_BYTES_MAX}));
     }
     return std::string(reading);
 }
@@ -209,12 +205,10 @@ Outcome<void> release_imported_identity(sql::Database& database, const std::stri
 Outcome<void> validate_employee(const Employee& employee) {
     const std::string_view name = trim_spaces(employee.name);
     if (name.empty() || normalize_email(employee.email).empty()) {
-        return Err(Error(INVALID_REQUEST, "a name and a valid email address are required"));
+        return fail(INVALID_REQUEST, msg::name_and_email_required());
     }
     if (valid_prefix(name, USER_NAME_BYTES_MAX) != name) {
-        return Err(Error(
-            INVALID_REQUEST,
-            fmt::format("the name must be valid text of at most {} bytes", USER_NAME_BYTES_MAX)));
+        return fail(INVALID_REQUEST, msg::name_invalid({.max = USER_NAME_BYTES_MAX}));
     }
     TRY_VOID(parse_department(employee.department));
     TRY_VOID(parse_reading(employee.reading));

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <common/base/uint256.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <span>
 

@@ -66,9 +66,7 @@ Outcome<Cursor> read_cursor(const std::string& cursor) {
                       std::from_chars(cursor.data(), middle, out.block).ptr == middle &&
                       std::from_chars(middle + 1, end, out.position).ptr == end;
     return read ? Outcome<Cursor>(out)
-                : Err(Error(INVALID_REQUEST,
-                            "'before' is not a valid cursor; use the field 'cursor' of an entry "
-                            "from the previous page of results"));
+                : fail(INVALID_REQUEST, msg::history_cursor_invalid());
 }
 
 /// Returns the first block with an entry at or after this time, or INT64_MAX if there is none.

@@ -1,7 +1,7 @@
 // Checks the Idempotency-Key header of a request that moves coins.
 #pragma once
 
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <string_view>
 
@@ -11,7 +11,7 @@ inline constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
 
 [[nodiscard]] inline Error idempotency_key_error() {
     return {IDEMPOTENCY_KEY_REQUIRED,
-            "this request needs an Idempotency-Key header of 1 to 100 bytes"};
+            msg::idempotency_key_required()};
 }
 
 /// Fails with IDEMPOTENCY_KEY_REQUIRED unless the key has 1 to 100 bytes.

@@ -37,11 +37,7 @@ Outcome<std::string> replace_image(sql::Database& database, std::string_view own
         const std::string file = decode_image(base64);
         const std::string_view type = image_type_of(file);
         if (type.empty() || file.size() > IMAGE_BYTES_MAX) {
-            return Err(Error(
-                INVALID_REQUEST,
-                fmt::format(
-                    "a picture must be a PNG, JPEG or WebP file of at most {} bytes, in base64",
-                    IMAGE_BYTES_MAX)));
+            return fail(INVALID_REQUEST, msg::picture_invalid({.max = IMAGE_BYTES_MAX}));
         }
         const Hash digest = crypto::keccak256(bytes_of(fmt::format("{} {}", owner, base64)));
         hash = to_hex(BytesView(digest).first(16));

@@ -1,7 +1,7 @@
 // Stores the pictures that users upload.
 #pragma once
 
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <optional>
 

@@ -28,7 +28,7 @@ constexpr uint64_t LAG_REWIND_MS = 3'000;
 constexpr uint64_t HANGING_MS = 900;
 
 Error node_lacks_block() {
-    return {CHAIN_UNAVAILABLE, "the node lacks a block that the ledger has; the wallet will retry"};
+    return {CHAIN_UNAVAILABLE, msg::node_lacks_block()};
 }
 
 void describe_logs(const std::vector<coin::Log>& logs, LedgerChanges& changes) {
@@ -182,7 +182,7 @@ Outcome<bool> Indexer::verify(const IndexPosition& position, LedgerChanges& chan
     if (page) {
         headers = std::move(page->headers);
     } else {
-        TRY(headers, from_node(node_.headers(blocks)));
+        TRY(headers, with_code(CHAIN_UNAVAILABLE, node_.headers(blocks)));
     }
     if (!headers.back()) {
         return Err(node_lacks_block());
@@ -229,15 +229,15 @@ Outcome<bool> Indexer::is_shortened(uint64_t wanted) {
     if (now < missing_since_ms_ + LAG_REWIND_MS) {
         return false;
     }
-    TRY(const bool syncing, from_node(node_.syncing()));
-    TRY(const uint64_t head, from_node(node_.head()));
+    TRY(const bool syncing, with_code(CHAIN_UNAVAILABLE, node_.syncing()));
+    TRY(const uint64_t head, with_code(CHAIN_UNAVAILABLE, node_.head()));
     return !syncing && head < wanted;
 }
 
 Outcome<void> Indexer::rewind(uint64_t lost, LedgerChanges& changes) {
     status_.verified = false;
     // A chain without the contract is another chain, not an earlier state of this one.
-    TRY_VOID(from_node(node_.call(coin_.contract, {coin::total_supply()})));
+    TRY_VOID(with_code(CHAIN_UNAVAILABLE, node_.call(coin_.contract, {coin::total_supply()})));
     uint64_t first_lost = coin_.first_block;
     // This is a binary search. The checkpoints before `low` are on the ledger, and those from
     // `high` on are not.
@@ -248,7 +248,7 @@ Outcome<void> Indexer::rewind(uint64_t lost, LedgerChanges& changes) {
             low = middle + 1;
             continue;
         }
-        TRY(const auto header, from_node(node_.headers({&checkpoint->block, 1})));
+        TRY(const auto header, with_code(CHAIN_UNAVAILABLE, node_.headers({&checkpoint->block, 1})));
         if (header[0] && header[0]->hash == checkpoint->hash) {
             first_lost = checkpoint->block + 1;
             low = middle + 1;
@@ -289,8 +289,7 @@ Outcome<std::optional<EventRange>> Indexer::read_range(uint64_t first) {
         page = node_.logs(query);
     }
     if (!page) {
-        return Err(Error(CHAIN_UNAVAILABLE, fmt::format("cannot read the events of block {}: {}",
-                                                        first, page.error())));
+        return fail(CHAIN_UNAVAILABLE, msg::events_unreadable({.block = first, .cause = page.error()}));
     }
     if (!page->headers[0]) {
         return std::optional<EventRange>{};
@@ -325,7 +324,7 @@ Outcome<void> Indexer::complete_range(EventRange& range, uint64_t first) {
         }
         previous = &log.transaction;
     }
-    TRY(const auto headers, from_node(node_.headers(blocks)));
+    TRY(const auto headers, with_code(CHAIN_UNAVAILABLE, node_.headers(blocks)));
     for (size_t i = 0; i < blocks.size(); ++i) {
         if (!headers[i]) {
             return Err(node_lacks_block());
@@ -342,7 +341,7 @@ Outcome<void> Indexer::complete_range(EventRange& range, uint64_t first) {
             lost_hashes.push_back(unknown[i]->transaction);
         }
     }
-    TRY(const auto raws, from_node(node_.raw_transactions(lost_hashes)));
+    TRY(const auto raws, with_code(CHAIN_UNAVAILABLE, node_.raw_transactions(lost_hashes)));
     for (size_t i = 0; i < lost.size(); ++i) {
         const auto transaction = types::decode_transaction(raws[i]);
         if (!transaction || transaction->to != coin_.contract) {

@@ -126,7 +126,7 @@ Outcome<void> store_login_role(sql::Database& database, const User& user, std::s
         {user.id, std::string(to_string(user.role)), std::string(to_string(user.role_source)),
          static_cast<int64_t>(now_ms())}));
     return record_audit_event(
-        database, user, fmt::format("received the role {} from {}", to_string(user.role), cause));
+        database, user, msg::received_role({.role = to_string(user.role), .source = cause}));
 }
 
 Outcome<User> store_claims(sql::Database& database, const Login& before,
@@ -136,7 +136,7 @@ Outcome<User> store_claims(sql::Database& database, const Login& before,
         TRY_VOID(save_user_details(database, before.user, after.user));
     }
     if (after.user.role != before.user.role) {
-        TRY_VOID(store_login_role(database, after.user, "the identity provider's groups"));
+        TRY_VOID(store_login_role(database, after.user, msg::source_groups()));
     }
     if (after.group_role != before.group_role) {
         TRY_VOID(database.run(
@@ -152,9 +152,7 @@ Outcome<void> check_login_domain(const LoginPolicy& policy, const User& user) {
     }
     const std::string email = user.email_trusted ? normalize_email(user.email) : "";
     if (std::ranges::count(policy.domains, email.substr(email.find('@') + 1)) == 0) {
-        return Err(Error(LOGIN_NOT_ALLOWED,
-                         "this wallet admits only verified email addresses of the company's "
-                         "domains; log in with your company account"));
+        return fail(LOGIN_NOT_ALLOWED, msg::login_domain_rejected());
     }
     return {};
 }
@@ -203,9 +201,7 @@ Outcome<std::optional<Candidate>> find_candidate(sql::Database& database,
 Outcome<void> check_not_provisioned(sql::Database& database, const std::string& email) {
     TRY(const bool is_proposed, is_proposed_address(database, email));
     if (is_proposed) {
-        return Err(Error(LOGIN_NOT_ALLOWED,
-                         "your new email address waits for approval; ask an administrator to "
-                         "approve it"));
+        return fail(LOGIN_NOT_ALLOWED, msg::address_awaits_approval());
     }
     TRY(const auto holders, find_email_holders(database, email));
     if (holders.empty() || holders[0].state != EmailState::current || holders[0].user.active) {
@@ -213,7 +209,7 @@ Outcome<void> check_not_provisioned(sql::Database& database, const std::string& 
     }
     TRY(const auto provisioned, database.run(SELECT_SCIM_HISTORY, {holders[0].user.id}));
     if (!provisioned.empty()) {
-        return Err(Error(ACCOUNT_DISABLED, "your account is disabled; contact an administrator"));
+        return fail(ACCOUNT_DISABLED, msg::account_disabled());
     }
     return {};
 }
@@ -236,24 +232,16 @@ Outcome<void> check_address_is_usable(sql::Database& database, const UserProfile
     if (profile.email.empty()) {
         TRY(const auto scim, database.run("SELECT 1 FROM scim_tokens"));
         if (!scim.empty()) {
-            return Err(Error(EMAIL_NOT_VERIFIED,
-                             "the identity provider sent no email address, so the wallet cannot "
-                             "find your account; ask the wallet's operator to set --email-claim"));
+            return fail(EMAIL_NOT_VERIFIED, msg::login_without_email());
         }
     }
     if (!candidate || candidate->match != Match::same_person || has_trusted_email(profile)) {
         return {};
     }
     if (profile.email_verified.has_value()) {
-        return Err(Error(EMAIL_NOT_VERIFIED,
-                         "an imported account has your email address, but the identity provider "
-                         "reports the address as unverified; verify it there, or ask the wallet's "
-                         "operator to map the attribute email_verified"));
+        return fail(EMAIL_NOT_VERIFIED, msg::login_email_unverified());
     }
-    return Err(Error(EMAIL_NOT_VERIFIED,
-                     "an imported account has your email address, but the identity provider "
-                     "does not say whether the address is verified; ask the wallet's operator "
-                     "to set --trust-provider-emails"));
+    return fail(EMAIL_NOT_VERIFIED, msg::login_verification_unknown());
 }
 
 /// Leaves it to the administrators whether a new account and an earlier one have the same owner.
@@ -280,7 +268,7 @@ Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfi
     TRY_VOID(check_address_is_usable(database, profile, candidate));
     if (candidate && !candidate->user.active && !candidate->has_login) {
         // The login may be the owner's, and must not get around the decision to disable them.
-        return Err(Error(ACCOUNT_DISABLED, "your account is disabled; contact an administrator"));
+        return fail(ACCOUNT_DISABLED, msg::account_disabled());
     }
     if (candidate && candidate->match == Match::same_person) {
         const std::string& id = candidate->user.id;
@@ -291,9 +279,7 @@ Outcome<User> enroll(sql::Database& database, custody::Signer& signer, UserProfi
     TRY_VOID(check_not_provisioned(database, profile.email));
     if (policy.provisioned_only && !is_first_admin(policy, profile) &&
         profile.group_role != Role::admin) {
-        return Err(Error(LOGIN_NOT_ALLOWED,
-                         "this wallet admits only imported employees with a verified email "
-                         "address; ask an administrator to import you"));
+        return fail(LOGIN_NOT_ALLOWED, msg::login_not_imported());
     }
     if (profile.name.empty()) {
         // Colleagues must not see an unverified address in place of the name.
@@ -337,7 +323,7 @@ Outcome<bool> resolve_conflict(sql::Database& database, const User& earlier,
     TRY_VOID(apply_merge(database, {earlier, *added}));
     TRY_VOID(record_audit_event(
         database, *added,
-        fmt::format("returned, and the login merged the earlier account with ID {}", earlier.id)));
+        msg::login_merged_account({.id = earlier.id})));
     return true;
 }
 
@@ -399,7 +385,7 @@ Outcome<User> appoint_first_admin(sql::Database& database, User user, const User
         TRY_VOID(write_metadata(database, first_admin_key(user), "1"));
         if (std::exchange(user.role, Role::admin) != Role::admin) {
             user.role_source = RoleSource::first_admins;
-            TRY_VOID(store_login_role(database, user, "the setting --first-admins"));
+            TRY_VOID(store_login_role(database, user, msg::source_first_admins()));
         }
         return user;
     });
@@ -434,7 +420,7 @@ Outcome<User> register_user(sql::Database& database, custody::Signer& signer,
     TRY_VOID(import_employees(database, signer, {&employee, 1}));
     TRY(auto holders, find_email_holders(database, normalize_email(profile.email)));
     if (holders.empty()) {
-        return Err(Error(INTERNAL_ERROR, "the imported account is missing from the database"));
+        return fail(INTERNAL_ERROR, msg::imported_account_missing());
     }
     return std::move(holders[0].user);
 }
@@ -444,8 +430,7 @@ Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signe
     const UserProfile claims = normalize_profile(profile);
     TRY(const auto before, find_login(database, claims));
     if (!before && claims.name.empty() && claims.email.empty()) {
-        return Err(Error(ACCOUNT_NOT_REGISTERED,
-                         "you have no wallet account yet; log in once on the wallet's web page"));
+        return fail(ACCOUNT_NOT_REGISTERED, msg::no_account_yet());
     }
     if (before && !are_claims_current(claims, before->claims_s)) {
         TRY_VOID(check_login_domain(policy, before->user));
@@ -489,7 +474,7 @@ Outcome<void> end_unconfirmed_roles(sql::Database& database, const LoginPolicy& 
             User user = user_from_row(row);
             user.role = Role::user;
             user.role_source = RoleSource::wallet;
-            TRY_VOID(store_login_role(database, user, "the setting --group-role-days"));
+            TRY_VOID(store_login_role(database, user, msg::source_group_role_days()));
             TRY_VOID(forget_login_groups(database, user_from_row(row)));
         }
         return {};

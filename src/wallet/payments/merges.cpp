@@ -72,9 +72,7 @@ Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, 
             break;
         }
         if (payment.error().code != SIGNING_POLICY_VIOLATION || halvings == SWEEP_HALVINGS_MAX) {
-            return Err(Error(payment.error().code,
-                             fmt::format("cannot transfer the coins of the merged account {}: {}",
-                                         duplicate.id, payment.error().text)));
+            return fail(payment.error().code, msg::sweep_failed({.cause = payment.error().text, .id = duplicate.id}));
         }
         request.amount = request.amount / uint256(2);
     }
@@ -85,19 +83,19 @@ Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, 
 
 Outcome<void> check_merge(const Merge& merge) {
     const auto reject = [](const char* reason) {
-        return Err(Error(MERGE_NOT_ALLOWED, fmt::format("cannot merge the accounts: {}", reason)));
+        return fail(MERGE_NOT_ALLOWED, msg::merge_not_allowed({.cause = reason}));
     };
     if (merge.duplicate.id == merge.kept.id) {
-        return reject("choose two different accounts");
+        return reject(msg::merge_same_account());
     }
     if (!merge.duplicate.merged_into.empty() || !merge.kept.merged_into.empty()) {
-        return reject("one of them was already merged into another account");
+        return reject(msg::merge_already_merged());
     }
     if (!merge.kept.active) {
-        return reject("the account to keep is disabled; enable it first");
+        return reject(msg::merge_kept_disabled());
     }
     if (merge.duplicate.role == Role::admin) {
-        return reject("the duplicate is an administrator; demote it or keep it instead");
+        return reject(msg::merge_duplicate_is_admin());
     }
     return {};
 }

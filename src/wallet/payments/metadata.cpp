@@ -53,8 +53,7 @@ Outcome<Coin> read_coin(sql::Database& database) {
     TRY(const std::string contract, read_metadata(database, COIN_CONTRACT_KEY));
     const auto address = fixed_from_hex<20>(contract);
     if (!address) {
-        return Err(Error(WALLET_NOT_INITIALIZED,
-                         "the database has no coin yet; run 'otento-wallet init' to deploy one"));
+        return fail(WALLET_NOT_INITIALIZED, msg::coin_missing());
     }
     out.contract = *address;
     TRY(out.name, read_metadata(database, COIN_NAME_KEY));

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <common/base/bytes.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 namespace otento::payments {
 

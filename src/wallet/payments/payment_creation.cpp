@@ -51,33 +51,28 @@ std::string signer_of(const User& caller, const PaymentRequest& request) {
 /// Checks the rules for a payment request that need no database access.
 Outcome<void> validate_request(const User& caller, const PaymentRequest& request) {
     if (requires_admin(request.kind) && caller.role != Role::admin) {
-        return Err(Error(PERMISSION_DENIED, "this operation requires the admin role"));
+        return fail(PERMISSION_DENIED, msg::admin_required());
     }
     TRY_VOID(check_idempotency_key_size(request.idempotency_key));
     if (character_count(request.note) > NOTE_CHARACTERS_MAX) {
-        return Err(Error(INVALID_REQUEST, fmt::format("the message is longer than {} characters",
-                                                      NOTE_CHARACTERS_MAX)));
+        return fail(INVALID_REQUEST, msg::message_too_long({.max = NOTE_CHARACTERS_MAX}));
     }
     if (request.category.size() > 32) {
-        return Err(Error(INVALID_REQUEST, "the category is longer than 32 bytes"));
+        return fail(INVALID_REQUEST, msg::category_too_long());
     }
     if (request.users.size() > size_t{RECIPIENTS_MAX}) {
-        return Err(
-            Error(INVALID_REQUEST,
-                  fmt::format("a transaction can have at most {} recipients", RECIPIENTS_MAX)));
+        return fail(INVALID_REQUEST, msg::too_many_recipients({.max = RECIPIENTS_MAX}));
     }
     const bool moves_coins = request.kind == Kind::transfer || request.kind == Kind::bonus ||
                              request.kind == Kind::mint || request.kind == Kind::burn;
     if (moves_coins && request.users.size() != 1) {
-        return Err(Error(INVALID_REQUEST,
-                         "a transfer, bonus, mint or burn must name exactly one user: the "
-                         "recipient, or the user whose coins are burned"));
+        return fail(INVALID_REQUEST, msg::one_user_required());
     }
     if (moves_coins && request.amount.is_zero()) {
-        return Err(Error(INVALID_AMOUNT, "the amount must be greater than zero"));
+        return fail(INVALID_AMOUNT, msg::amount_zero());
     }
     if (request.kind == Kind::bonus && request.note.empty()) {
-        return Err(Error(INVALID_REQUEST, "a bonus needs a message that gives the reason"));
+        return fail(INVALID_REQUEST, msg::bonus_needs_message());
     }
     return {};
 }
@@ -300,10 +295,9 @@ class PaymentBatch {
                                                                     (user->active || takes_away);
                 if (!user || !is_eligible) {
                     draft->result =
-                        Err(Error(USER_NOT_FOUND, "the recipient does not exist or is disabled"));
+                        fail(USER_NOT_FOUND, msg::recipient_not_found());
                 } else if (id == draft->owner) {
-                    draft->result = Err(
-                        Error(SELF_PAYMENT, "you cannot pay yourself; choose another recipient"));
+                    draft->result = fail(SELF_PAYMENT, msg::self_payment());
                 } else {
                     addresses.push_back(user->address);
                 }
@@ -362,10 +356,7 @@ class PaymentBatch {
             return Err(*draft.order->unavailable);
         }
         if (sum.count >= PENDING_PER_USER_MAX) {
-            return Err(
-                Error(WALLET_OVERLOADED, fmt::format("you have {} pending payments, which is the "
-                                                     "limit; retry when some have finished",
-                                                     sum.count)));
+            return fail(WALLET_OVERLOADED, msg::too_many_pending({.count = sum.count}));
         }
         const bool is_transfer = draft.request().kind == Kind::transfer;
         const uint256 balance = draft.order->balance.value_or(sum.indexed_balance);
@@ -373,16 +364,11 @@ class PaymentBatch {
         // Only a current index shows whether the request repeats a payment that a database restore
         // lost. The contract would give a bonus again, and a transfer may have spent its own funds.
         if (draft.order->catching_up && (!is_transfer || draft.request().amount > available)) {
-            return Err(Error(
-                CHAIN_UNAVAILABLE,
-                "the wallet is catching up with the ledger; retry with the same Idempotency-Key"));
+            return fail(CHAIN_UNAVAILABLE, msg::catching_up_retry());
         }
         if (is_transfer) {
             if (draft.request().amount > available) {
-                return Err(Error(
-                    INSUFFICIENT_FUNDS,
-                    fmt::format("insufficient funds: available balance is {} {}",
-                                money::format_amount(available, coin_.decimals), coin_.symbol)));
+                return fail(INSUFFICIENT_FUNDS, msg::insufficient_funds({.amount = money::format_amount(available, coin_.decimals), .symbol = coin_.symbol}));
             }
             sum.transferred = sum.transferred + draft.request().amount;
         }
@@ -424,9 +410,7 @@ class PaymentBatch {
             } else if (error->second.forbidden && counts[draft.owner] > 1 && !all_or_nothing_) {
                 draft.alone = true;
             } else {
-                draft.result = Err(
-                    Error(error->second.forbidden ? SIGNING_POLICY_VIOLATION : SIGNER_UNAVAILABLE,
-                          error->second.text));
+                draft.result = fail(error->second.forbidden ? SIGNING_POLICY_VIOLATION : SIGNER_UNAVAILABLE, error->second.text);
             }
         }
         sql::Executions nonces;
@@ -499,8 +483,7 @@ Outcome<std::vector<Outcome<CreatedPayment>>> create_batch(sql::Database& databa
             draft.result = Err(std::move(valid).error());
         } else if (database.dialect() == sql::Dialect::postgres && !is_storable(*order.request)) {
             draft.result =
-                Err(Error(INVALID_REQUEST,
-                          "the request contains a NUL byte or text that is not UTF-8; remove it"));
+                fail(INVALID_REQUEST, msg::request_not_utf8());
         }
         drafts.push_back(std::move(draft));
     }

@@ -65,7 +65,7 @@ bool is_storable_text(std::string_view text) noexcept {
 
 Error idempotency_key_reused() {
     return {IDEMPOTENCY_KEY_REUSED,
-            "this Idempotency-Key was used for another request; use a new key"};
+            msg::idempotency_key_reused()};
 }
 
 Outcome<std::vector<SigningAccount>> lock_accounts(sql::Database& database,
@@ -81,9 +81,7 @@ Outcome<std::vector<SigningAccount>> lock_accounts(sql::Database& database,
     std::vector<SigningAccount> out;
     for (const std::vector<sql::Row>& rows : found) {
         if (rows.empty()) {
-            return Err(Error(INTERNAL_ERROR,
-                             "cannot sign the payment's transaction: the account that sends it is "
-                             "missing from the database; check the database for lost rows"));
+            return fail(INTERNAL_ERROR, msg::sender_missing());
         }
         out.push_back({.address = rows[0].address("address"),
                        .stored_key = rows[0].text("sealed_key"),
@@ -156,7 +154,7 @@ Outcome<std::string> read_backlog_error(sql::Database& database) {
 Outcome<uint256> parse_coin_amount(const Coin& coin, std::string_view text) {
     const auto amount = money::parse_amount(text, coin.decimals);
     if (!amount) {
-        return Err(Error(INVALID_AMOUNT, amount.error()));
+        return fail(INVALID_AMOUNT, amount.error());
     }
     return *amount;
 }

@@ -179,11 +179,7 @@ Error problems_of(std::span<const PayrollLine> lines) {
 
 Error conflict_with_payment(const Coin& coin, const PayrollResult& line) {
     return {IDEMPOTENCY_KEY_REUSED,
-            fmt::format("line {}: the payroll with this Idempotency-Key has already paid {} to {}, "
-                        "not {}; restore that amount, and mint or burn the difference; no payments "
-                        "were made",
-                        line.line, money::format_amount(line.paid, coin.decimals), line.email,
-                        money::format_amount(line.amount, coin.decimals))};
+            msg::payroll_line_conflict({.amount = money::format_amount(line.amount, coin.decimals), .email = line.email, .line = line.line, .paid = money::format_amount(line.paid, coin.decimals)})};
 }
 
 }  // namespace
@@ -200,7 +196,7 @@ Outcome<PayrollBatch> read_payroll_batch(sql::Database& database, std::string_vi
     TRY(const std::string id, payroll_batch_id(name));
     TRY(auto batch, find_payroll_batch(database, id));
     if (!batch) {
-        return Err(Error(PAYROLL_NOT_FOUND, "no payroll batch has this name; upload a file first"));
+        return fail(PAYROLL_NOT_FOUND, msg::payroll_not_found());
     }
     return *std::move(batch);
 }
@@ -210,13 +206,10 @@ Outcome<Submission> confirm_payroll(const AdminContext& context, std::string_vie
     return transact_as_admin(context.database, [&]() -> Outcome<Submission> {
         TRY(const PayrollBatch batch, read_payroll_batch(context.database, name));
         if (batch.upload != upload) {
-            return Err(Error(PAYROLL_CHANGED,
-                             "another file was uploaded for this batch; check its preview first"));
+            return fail(PAYROLL_CHANGED, msg::payroll_replaced());
         }
         if (batch.problems > 0) {
-            return Err(Error(INVALID_CSV,
-                             "the file has problems, which the preview lists; correct "
-                             "them and upload it again; no payments were made"));
+            return fail(INVALID_CSV, msg::payroll_has_problems());
         }
         TRY(const auto results, read_payroll_results(context.database, batch));
         return start_or_propose(context, batch, results);
@@ -228,9 +221,7 @@ Outcome<void> start_approved_payroll(const AdminContext& context, const Proposal
     TRY(const auto results, read_payroll_results(context.database, batch));
     const DueLines due = due_lines(batch, results);
     if (due.hash != proposal.id) {
-        return Err(Error(PAYROLL_CHANGED,
-                         "the lines to pay have changed since they were proposed; withdraw the "
-                         "proposal and confirm the batch again"));
+        return fail(PAYROLL_CHANGED, msg::payroll_changed());
     }
     return queue_lines(
         context, batch, due,
@@ -240,8 +231,7 @@ Outcome<void> start_approved_payroll(const AdminContext& context, const Proposal
 Outcome<PayrollRun> run_payroll(const AdminContext& context, const table::File& file,
                                 const std::string& message) {
     if (!payroll_batch_id(context.idempotency_key)) {
-        return Err(Error(IDEMPOTENCY_KEY_REQUIRED,
-                         "a payroll run needs an Idempotency-Key header of 1 to 100 bytes"));
+        return fail(IDEMPOTENCY_KEY_REQUIRED, msg::payroll_needs_key());
     }
     TRY(ParsedUpload parsed, parse_upload(context, {context.idempotency_key, file, message}));
     if (parsed.batch.problems > 0) {

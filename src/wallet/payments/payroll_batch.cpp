@@ -235,7 +235,7 @@ Outcome<std::string> payroll_batch_id(std::string_view name) {
         after_space = is_space;
     }
     if (normalized.empty() || characters > BATCH_NAME_CHARACTERS_MAX) {
-        return Err(Error(INVALID_REQUEST, "a payroll batch needs a name of 1 to 100 characters"));
+        return fail(INVALID_REQUEST, msg::payroll_name_invalid());
     }
     const Hash hash = crypto::keccak256(bytes_of(normalized));
     return to_hex(BytesView(hash).first(16));

@@ -23,9 +23,7 @@ Outcome<uint256> parse_wage(const Coin& coin, std::string_view text) {
         text.remove_prefix(coin.symbol.size());
     }
     if (text.find("E+") != std::string_view::npos) {
-        return Err(Error(INVALID_AMOUNT,
-                         "the amount has an exponent, so the spreadsheet may have rounded it; "
-                         "format the column as a number"));
+        return fail(INVALID_AMOUNT, msg::amount_has_exponent());
     }
     TRY(const uint256 amount, parse_coin_amount(coin, text));
     TRY_VOID(check_summable(amount));
@@ -46,7 +44,7 @@ PayrollLine resolve_record(const Coin& coin, const table::Record& record,
     } else if (payee) {
         out.problem = amount.error().text;
     } else {
-        out.problem = record.email.empty() ? "the email address is missing" : payee.error().text;
+        out.problem = record.email.empty() ? msg::email_missing() : payee.error().text;
         out.problem += amount ? "" : ", and " + amount.error().text;
     }
     return out;
@@ -78,10 +76,7 @@ Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, con
             const auto total = parse_wage(coin, record.amount);
             if (!has_problem && total && *total != sum) {
                 out.push_back({.line = record.line,
-                               .problem = fmt::format(
-                                   "the total differs from the sum of the lines above it, which is "
-                                   "{}; correct or delete the total",
-                                   money::format_amount(sum, coin.decimals))});
+                               .problem = msg::payroll_total_differs({.sum = money::format_amount(sum, coin.decimals)})});
             }
             continue;
         }
@@ -99,7 +94,7 @@ Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, con
         }
     }
     if (out.empty()) {
-        return Err(Error(INVALID_CSV, "the file has no lines below its header row"));
+        return fail(INVALID_CSV, msg::file_without_lines());
     }
     return out;
 }

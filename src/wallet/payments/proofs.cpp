@@ -36,17 +36,13 @@ Outcome<std::string> proof_file_of(Result<std::string, coin::ProofError> respons
     }
     switch (response.error().kind) {
         case coin::ProofError::Kind::not_attested_yet:
-            return Err(
-                Error(NOT_ATTESTED_YET,
-                      "the witnesses have not signed this block yet; try again in a minute"));
+            return fail(NOT_ATTESTED_YET, msg::not_attested_yet());
         case coin::ProofError::Kind::not_set_up:
-            return Err(Error(ATTESTATION_NOT_SET_UP,
-                             "the ledger offers no proofs, because its node has no signed "
-                             "checkpoint; ask the operator to publish checkpoints"));
+            return fail(ATTESTATION_NOT_SET_UP, msg::attestation_missing());
         case coin::ProofError::Kind::other:
             break;
     }
-    return Err(Error(CHAIN_UNAVAILABLE, "the node returned no proof: " + response.error().message));
+    return fail(CHAIN_UNAVAILABLE, msg::proof_missing({.cause = response.error().message}));
 }
 
 }  // namespace
@@ -55,7 +51,7 @@ Outcome<std::string> prove_transaction(sql::Database& database, coin::NodeClient
                                        const User& caller, const Hash& transaction) {
     const auto receipts = node.receipts({&transaction, 1});
     if (!receipts) {
-        return Err(Error(CHAIN_UNAVAILABLE, receipts.error()));
+        return fail(CHAIN_UNAVAILABLE, receipts.error());
     }
     if (const std::optional<coin::Receipt>& receipt = receipts->front()) {
         TRY(const bool allowed, may_see_transaction(database, caller, receipt->block, transaction));
@@ -63,9 +59,7 @@ Outcome<std::string> prove_transaction(sql::Database& database, coin::NodeClient
             return proof_file_of(node.transaction_proof(transaction));
         }
     }
-    return Err(Error(TRANSACTION_NOT_FOUND,
-                     "no payment that you may see has this transaction hash; use the field "
-                     "'transaction' of an entry in your history"));
+    return fail(TRANSACTION_NOT_FOUND, msg::transaction_not_visible());
 }
 
 Outcome<std::string> prove_balance(coin::NodeClient& node, const Address& contract,

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <wallet/coin/node_client.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 #include <wallet/payments/users.hpp>
 
 #include <string>

@@ -89,14 +89,11 @@ Outcome<void> check_approver(sql::Database& database, const std::string& propose
                              const User& approver) {
     TRY(const auto proposer, find_user(database, proposer_id));
     if (proposer_id == approver.id || (proposer && proposer->merged_into == approver.id)) {
-        return Err(Error(SELF_APPROVAL,
-                         "you cannot approve your own proposal; ask another administrator"));
+        return fail(SELF_APPROVAL, msg::self_approval());
     }
     if (proposer_id != TREASURY_ID &&
         !(proposer && proposer->active && proposer->role == Role::admin)) {
-        return Err(Error(PERMISSION_DENIED,
-                         "the proposer is no longer an administrator; withdraw the proposal "
-                         "and make it again"));
+        return fail(PERMISSION_DENIED, msg::proposer_not_admin());
     }
     return {};
 }

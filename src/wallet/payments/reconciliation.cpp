@@ -53,9 +53,7 @@ Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& nod
         }
     }
     if (next_block == 0) {
-        return Err(Error(CHAIN_UNAVAILABLE,
-                         "cannot reconcile balances: the wallet has not yet read the coin "
-                         "contract's events from the chain; retry shortly"));
+        return fail(CHAIN_UNAVAILABLE, msg::index_not_ready());
     }
     out.block = next_block - 1;
     std::ranges::sort(out.accounts, {}, &Account::address);
@@ -70,7 +68,7 @@ Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& nod
         }
     }
     const bool latest = page.at_latest_block || out.block < coin.first_block;
-    TRY(const auto results, from_node(node.call(coin.contract, calls,
+    TRY(const auto results, with_code(CHAIN_UNAVAILABLE, node.call(coin.contract, calls,
                                                 latest ? std::nullopt : std::optional(out.block))));
     auto result = results.begin();
     out.supply = *result++;

@@ -99,7 +99,7 @@ Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signe
     TRY(const std::string owner, new_user_id(database, origin));
     const auto key = signer.make_key(owner);
     if (!key) {
-        return Err(Error(SIGNER_UNAVAILABLE, key.error()));
+        return fail(SIGNER_UNAVAILABLE, key.error());
     }
     TRY_VOID(database.run(
         R"(

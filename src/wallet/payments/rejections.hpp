@@ -2,7 +2,7 @@
 // of bad requests cannot fill the disk.
 #pragma once
 
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <cstdint>
 #include <string>

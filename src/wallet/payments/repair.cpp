@@ -97,8 +97,7 @@ Outcome<void> reissue_for_account(const PaymentServices& services, const std::st
         } else {
             TRY_VOID(
                 record_send_error(database, one.payment.id,
-                                  "the payment must be signed again, and the wallet will retry: " +
-                                      refused->error().text));
+                                  msg::retry_signing({.cause = refused->error().text})));
         }
     }
     TRY_VOID(database.run_each(STORE_REISSUED, std::move(rows)));
@@ -142,13 +141,13 @@ Outcome<void> finish_reverted(const PaymentServices& services,
                          .data = transaction_of(one->payment).data,
                          .block = one->state.receipt.value_or(coin::Receipt{}).block});
     }
-    TRY(auto reasons, from_node(services.node.revert_data(services.coin.contract, calls)));
+    TRY(auto reasons, with_code(CHAIN_UNAVAILABLE, services.node.revert_data(services.coin.contract, calls)));
     if (std::ranges::any_of(reasons, &Bytes::empty)) {
         // The node may no longer have the state of that block.
         for (coin::Simulation& call : calls) {
             call.block.reset();
         }
-        TRY(const auto latest, from_node(services.node.revert_data(services.coin.contract, calls)));
+        TRY(const auto latest, with_code(CHAIN_UNAVAILABLE, services.node.revert_data(services.coin.contract, calls)));
         for (size_t i = 0; i < reasons.size(); ++i) {
             reasons[i] = reasons[i].empty() ? latest[i] : reasons[i];
         }
@@ -221,12 +220,11 @@ Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayme
         if (!raw) {
             return record_send_error(
                 services.database, payment.id,
-                "the payment waits for a missing nonce, and the wallet will retry: " +
-                    raw.error().text);
+                msg::retry_nonce({.cause = raw.error().text}));
         }
         raws.push_back(to_hex0x(*raw));
     }
-    TRY_VOID(from_node(services.node.send(raws)));
+    TRY_VOID(with_code(CHAIN_UNAVAILABLE, services.node.send(raws)));
     return {};
 }
 

@@ -54,7 +54,7 @@ sql::DbResult<void> run_script(sql::Database& database, std::string_view script)
 }
 
 Error written_by_newer_release() {
-    return {DATABASE_ERROR, "the database was written by a newer release; upgrade otento-wallet"};
+    return {DATABASE_ERROR, msg::database_too_new()};
 }
 
 /// Makes other wallet instances wait until the current transaction ends, and lets its statements
@@ -79,10 +79,7 @@ Outcome<void> apply_migrations(sql::Database& database, std::span<const Migratio
             continue;
         }
         if (const auto ran = run_script(database, migration.script); !ran) {
-            return Err(
-                Error(DATABASE_ERROR,
-                      fmt::format("the migration {} failed, so the database is unchanged: {}",
-                                  migration.name, ran.error().text)));
+            return fail(DATABASE_ERROR, msg::migration_failed({.cause = ran.error().text, .name = migration.name}));
         }
         TRY_VOID(database.run("INSERT INTO migrations(name, at_ms) VALUES ($1, $2)",
                               {std::string(migration.name), static_cast<int64_t>(now_ms())}));

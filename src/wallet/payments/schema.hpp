@@ -1,7 +1,7 @@
 // Creates the wallet's tables from schema.sql and updates them with the files in migrations/.
 #pragma once
 
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <span>
 #include <string_view>

@@ -199,7 +199,7 @@ Outcome<std::vector<PendingPayment>> Sender::load(const std::vector<const Listed
 Outcome<void> Sender::send(const std::vector<PendingPayment>& payments, bool first_time) {
     std::vector<std::string> raws;
     std::ranges::transform(payments, std::back_inserter(raws), &PendingPayment::raw);
-    TRY(const auto rejections, from_node(services_.node.send(raws)));
+    TRY(const auto rejections, with_code(CHAIN_UNAVAILABLE, services_.node.send(raws)));
     SentBatch batch;
     sql::Executions errors;
     for (size_t i = 0; i < payments.size(); ++i) {
@@ -236,7 +236,7 @@ Outcome<void> Sender::check(const std::vector<const Listed*>& listed) {
             {.sender = payment.sender, .hash = payment.transaction, .nonce = payment.nonce});
         tracked_[payment.transaction].due_ms = now_ms() + INDEX_WAIT_MS;
     }
-    TRY(const auto states, from_node(services_.node.transaction_states(sent)));
+    TRY(const auto states, with_code(CHAIN_UNAVAILABLE, services_.node.transaction_states(sent)));
     const IndexStatus index = outbox_.status();
     std::vector<CheckedPayment> succeeded;
     std::vector<CheckedPayment> reverted;

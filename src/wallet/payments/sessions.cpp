@@ -38,9 +38,7 @@ Outcome<std::string> join_scopes(const std::vector<std::string>& scopes) {
     };
     if (scopes.empty() || scopes.size() > std::size(SCOPES) ||
         !std::ranges::all_of(scopes, is_scope)) {
-        return Err(
-            Error(INVALID_REQUEST,
-                  "a token needs at least one of the scopes read, pay, bonus, metrics and admin"));
+        return fail(INVALID_REQUEST, msg::token_needs_scope());
     }
     return fmt::format("{}", fmt::join(scopes, " "));
 }
@@ -81,21 +79,17 @@ Outcome<std::string> create_token(sql::Database& database, const User& user,
                                   uint64_t days) {
     TRY(const std::string scope_list, join_scopes(scopes));
     if (name.empty() || name.size() > TOKEN_NAME_BYTES_MAX) {
-        return Err(Error(INVALID_REQUEST, fmt::format("a token needs a name of 1 to {} bytes",
-                                                      TOKEN_NAME_BYTES_MAX)));
+        return fail(INVALID_REQUEST, msg::token_name_invalid({.max = TOKEN_NAME_BYTES_MAX}));
     }
     if (days == 0 || days > TOKEN_DAYS_MAX) {
-        return Err(Error(INVALID_REQUEST,
-                         fmt::format("a token must expire after 1 to {} days", TOKEN_DAYS_MAX)));
+        return fail(INVALID_REQUEST, msg::token_expiry_invalid({.max = TOKEN_DAYS_MAX}));
     }
     return sql::transact(database, [&]() -> Outcome<std::string> {
         TRY_VOID(lock_users(database));
         TRY(const auto count,
             database.run("SELECT count(*) FROM tokens WHERE person = $1", {user.id}));
         if (count[0].number() >= TOKENS_PER_USER_MAX) {
-            return Err(Error(TOO_MANY_TOKENS,
-                             fmt::format("a user can have at most {} tokens; revoke one first",
-                                         TOKENS_PER_USER_MAX)));
+            return fail(TOO_MANY_TOKENS, msg::too_many_tokens({.max = TOKENS_PER_USER_MAX}));
         }
         std::string token = "otento_" + new_id() + new_id();
         const uint64_t now = now_ms();
@@ -104,9 +98,7 @@ Outcome<std::string> create_token(sql::Database& database, const User& user,
                                         static_cast<int64_t>(now),
                                         static_cast<int64_t>(now + days * TOKEN_DAY_MS)});
         if (!inserted && inserted.error().already_exists) {
-            return Err(
-                Error(TOKEN_NAME_TAKEN,
-                      "you already have a token with this name; revoke it or choose another name"));
+            return fail(TOKEN_NAME_TAKEN, msg::token_name_taken());
         }
         TRY_VOID(inserted);
         return token;

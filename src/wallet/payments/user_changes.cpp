@@ -36,7 +36,7 @@ constexpr std::string_view SELECT_PROPOSED_CHANGE = R"(
 Outcome<User> require_account(sql::Database& database, const std::string& id) {
     TRY(auto user, find_user(database, id));
     if (!user || id == TREASURY_ID) {
-        return Err(Error(USER_NOT_FOUND, "no user has this ID"));
+        return fail(USER_NOT_FOUND, msg::user_not_found());
     }
     return *std::move(user);
 }
@@ -49,13 +49,11 @@ std::string describe_account(const User& user) {
 
 std::string describe_user_proposal(const UserProposal& proposal) {
     if (!proposal.email.empty()) {
-        return fmt::format("giving {} the address {}", describe_account(proposal.user),
-                           proposal.email);
+        return msg::change_address({.email = proposal.email, .user = describe_account(proposal.user)});
     }
     return proposal.kept
-               ? fmt::format("merging {} into {}", describe_account(proposal.user),
-                             describe_account(*proposal.kept))
-               : fmt::format("making {} an administrator", describe_account(proposal.user));
+               ? msg::change_merge({.duplicate = describe_account(proposal.user), .kept = describe_account(*proposal.kept)})
+               : msg::change_admin({.user = describe_account(proposal.user)});
 }
 
 Outcome<UserProposal> user_proposal_of(sql::Database& database, const sql::Row& row) {
@@ -86,7 +84,7 @@ Outcome<std::string> propose_user_change(sql::Database& database, const UserProp
                           {id, std::string(kind), proposal.proposer.id, proposal.user.id, target,
                            static_cast<int64_t>(now_ms())}));
     TRY_VOID(record_audit_event(database, proposal.proposer,
-                                "proposed " + describe_user_proposal(proposal)));
+                                msg::proposed_change({.change = describe_user_proposal(proposal)})));
     // One directory synchronization can propose hundreds of changes, so an hour's share one event.
     TRY_VOID(announce_proposal(
         database, fmt::format("users {} {}", proposal.proposer.id, now_ms() / 3'600'000),
@@ -99,8 +97,7 @@ Outcome<UserProposal> take_user_proposal(sql::Database& database, const std::str
     TRY_VOID(lock_users(database));
     TRY(const auto rows, database.run(std::string(SELECT_USER_CHANGES) + "WHERE id = $1", {id}));
     if (rows.empty()) {
-        return Err(Error(PROPOSAL_NOT_FOUND,
-                         "proposal not found; it may have been approved or withdrawn"));
+        return fail(PROPOSAL_NOT_FOUND, msg::proposal_not_found());
     }
     TRY_VOID(database.run("DELETE FROM user_changes WHERE id = $1", {id}));
     return user_proposal_of(database, rows[0]);
@@ -154,8 +151,7 @@ Outcome<User> change_department(sql::Database& database, const User& admin,
             TRY_VOID(database.run("UPDATE people SET department = $2 WHERE id = $1",
                                   {user.id, department}));
             TRY_VOID(record_audit_event(database, admin,
-                                        fmt::format("set the department of {} to \"{}\"",
-                                                    describe_account(user), department)));
+                                        msg::set_department({.department = department, .user = describe_account(user)})));
         }
         return user;
     });
@@ -186,7 +182,7 @@ Outcome<void> request_address_change(sql::Database& database, const User& admin,
                               {user.id}));
     }
     return record_audit_event(database, admin,
-                              fmt::format("gave {} the address {}", describe_account(user), email));
+                              msg::gave_address({.email = email, .user = describe_account(user)}));
 }
 
 Outcome<void> cancel_address_change(sql::Database& database, const std::string& user_id) {
@@ -319,8 +315,7 @@ Outcome<UserChangeResult> request_merge(sql::Database& database, const User& adm
         TRY_VOID(apply_merge(database, merge));
         TRY_VOID(record_audit_event(
             database, admin,
-            fmt::format("merged {} into {}, which has the same verified or imported address",
-                        describe_account(merge.duplicate), describe_account(merge.kept))));
+            msg::merged_duplicate({.duplicate = describe_account(merge.duplicate), .kept = describe_account(merge.kept)})));
         return out;
     });
 }
@@ -366,8 +361,7 @@ Outcome<std::string> approve_user_proposal(sql::Database& database, const User& 
         }
         TRY_VOID(record_audit_event(
             database, admin,
-            fmt::format("approved and completed {}, which {} proposed",
-                        describe_user_proposal(proposal), describe_account(proposal.proposer))));
+            msg::approved_change({.change = describe_user_proposal(proposal), .proposer = describe_account(proposal.proposer)})));
         return std::string();
     });
 }
@@ -377,7 +371,7 @@ Outcome<void> withdraw_user_proposal(sql::Database& database, const User& admin,
     return sql::transact(database, [&]() -> Outcome<void> {
         TRY(const UserProposal proposal, take_user_proposal(database, id));
         return record_audit_event(database, admin,
-                                  "withdrew the proposal of " + describe_user_proposal(proposal));
+                                  msg::withdrew_change({.change = describe_user_proposal(proposal)}));
     });
 }
 

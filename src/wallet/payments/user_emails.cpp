@@ -70,21 +70,17 @@ std::vector<EmailHolder> holders_in(const std::vector<sql::Row>& rows) {
 
 Outcome<Payee> payee_among(std::vector<EmailHolder> holders) {
     if (holders.empty()) {
-        return Err(Error(USER_NOT_FOUND, "no active user has this email address"));
+        return fail(USER_NOT_FOUND, msg::email_unknown());
     }
     EmailHolder& first = holders[0];
     if (first.state == EmailState::unverified) {
-        return Err(Error(USER_NOT_FOUND,
-                         "no active user has this email address, except one for whom the identity "
-                         "provider has not verified it"));
+        return fail(USER_NOT_FOUND, msg::email_unverified());
     }
     if (!first.user.active) {
-        return Err(Error(ACCOUNT_DISABLED, "the user with this email address is disabled"));
+        return fail(ACCOUNT_DISABLED, msg::email_of_disabled_user());
     }
     if (holders.size() > 1 && holders[1].state == first.state && holders[1].user.active) {
-        return Err(Error(AMBIGUOUS_EMAIL,
-                         "several users have this email address, so the recipient is ambiguous; "
-                         "merge or disable the duplicate accounts"));
+        return fail(AMBIGUOUS_EMAIL, msg::email_ambiguous());
     }
     return Payee{.user = std::move(first.user),
                  .is_former_address = first.state == EmailState::former};

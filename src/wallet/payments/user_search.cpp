@@ -113,8 +113,7 @@ std::string format_user_cursor(const UserCursor& cursor) {
 Outcome<UserCursor> parse_user_cursor(const std::string& text) {
     const size_t dot = text.find('.', 2);
     if ((!text.starts_with("t.") && !text.starts_with("n.")) || dot == std::string::npos) {
-        return Err(Error(INVALID_REQUEST,
-                         "'after' is not a valid cursor; use 'next' from the previous page"));
+        return fail(INVALID_REQUEST, msg::cursor_invalid());
     }
     return UserCursor{
         .by_term = text[0] == 't', .key = text.substr(2, dot - 2), .id = text.substr(dot + 1)};

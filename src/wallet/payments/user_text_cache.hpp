@@ -2,7 +2,7 @@
 #pragma once
 
 #include <common/base/inbox.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <memory>
 #include <string>

@@ -43,9 +43,7 @@ constexpr std::string_view REVOKE_ACCESS[] = {
 Outcome<std::string> query_treasury_key(sql::Database& database, std::string_view statement) {
     TRY(const auto rows, database.run(statement, {std::string(TREASURY_ID)}));
     if (rows.empty()) {
-        return Err(Error(
-            WALLET_NOT_INITIALIZED,
-            "the database has no treasury account; run 'otento-wallet init' or restore a backup"));
+        return fail(WALLET_NOT_INITIALIZED, msg::treasury_missing());
     }
     return rows[0].text();
 }
@@ -122,7 +120,7 @@ Outcome<AccountKey> create_account_key(sql::Database& database, custody::Signer&
 Outcome<AccountKey> create_account_key(custody::Signer& signer, std::string id) {
     auto key = signer.make_key(id);
     if (!key) {
-        return Err(Error(SIGNER_UNAVAILABLE, key.error()));
+        return fail(SIGNER_UNAVAILABLE, key.error());
     }
     return AccountKey{.id = std::move(id), .key = *std::move(key)};
 }
@@ -149,9 +147,7 @@ Outcome<std::vector<User>> insert_users(sql::Database& database, std::span<const
     }
     TRY(const auto inserted, database.run_each(INSERT_USER, std::move(rows)));
     if (std::ranges::any_of(inserted, &std::vector<sql::Row>::empty)) {
-        return Err(
-            Error(ACCOUNT_CONFLICT,
-                  "cannot create the account: its key or ID already belongs to another account"));
+        return fail(ACCOUNT_CONFLICT, msg::account_conflict());
     }
     TRY_VOID(add_search_terms(database, users));
     TRY_VOID(add_current_emails(database, users));
@@ -247,7 +243,7 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
         TRY_VOID(lock_users(database));
         TRY(auto user, find_user(database, id));
         if (!user || id == TREASURY_ID || !user->merged_into.empty()) {
-            return Err(Error(USER_NOT_FOUND, "no user has this ID"));
+            return fail(USER_NOT_FOUND, msg::user_not_found());
         }
         const bool was_active_admin = is_active_admin(*user);
         const bool was_active = user->active;
@@ -256,9 +252,7 @@ Outcome<User> update_user(sql::Database& database, const std::string& id,
         user->active = change.active.value_or(user->active);
         TRY(const int64_t admins, count_active_admins(database));
         if (was_active_admin && !is_active_admin(*user) && admins <= 1) {
-            return Err(Error(
-                LAST_ADMINISTRATOR,
-                "cannot demote or disable the last administrator; appoint another one first"));
+            return fail(LAST_ADMINISTRATOR, msg::last_administrator());
         }
         TRY_VOID(
             database.run("UPDATE people SET role = $2, active = $3, role_source = $4 WHERE id = $1",
@@ -284,8 +278,7 @@ Outcome<void> check_master_key(sql::Database& database, custody::Signer& signer)
 
 Error master_key_mismatch() {
     return {MASTER_KEY_MISMATCH,
-            "the master key is not the one of this database; replace the file master.key with a "
-            "copy from the instance that initialized the wallet"};
+            msg::master_key_mismatch()};
 }
 
 Outcome<std::string> read_treasury_key(sql::Database& database) {

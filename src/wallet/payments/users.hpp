@@ -2,8 +2,8 @@
 #pragma once
 
 #include <wallet/custody/signer.hpp>
-#include <wallet/payments/error.hpp>
-#include <wallet/payments/language.hpp>
+#include <wallet/messages/error.hpp>
+#include <wallet/messages/language.hpp>
 
 #include <optional>
 #include <span>

@@ -35,9 +35,7 @@ Outcome<PageQuery> read_page_query(const api::Request& request) {
 
 Outcome<void> check_index_recovered(const api::Context& context) {
     if (context.outbox.status().recovering) {
-        return Err(Error(
-            payments::CHAIN_UNAVAILABLE,
-            "the wallet is catching up with the ledger; retry with the same Idempotency-Key"));
+        return fail(CHAIN_UNAVAILABLE, msg::catching_up_retry());
     }
     return {};
 }
@@ -48,9 +46,9 @@ Spending spending_with_chain_balance(const api::Request& request) {
     const auto balances = [&]() -> Outcome<std::vector<uint256>> {
         TRY_VOID(check_index_recovered(context));
         if (const payments::IndexStatus index = context.outbox.status(); index.hanging) {
-            return Err(Error(payments::CHAIN_UNAVAILABLE, index.problem));
+            return fail(CHAIN_UNAVAILABLE, index.problem);
         }
-        return payments::from_node(context.with_node([&](coin::NodeClient& node) {
+        return with_code(CHAIN_UNAVAILABLE, context.with_node([&](coin::NodeClient& node) {
             return node.call(context.coin.contract, {coin::balance_of(out.user.address)});
         }));
     }();

@@ -42,7 +42,7 @@ template <typename Spend>
     if (!request.context.outbox.status().behind) {
         auto out = spend(Spending{.user = request.caller(),
                                   .idempotency_key = request.header("idempotency-key")});
-        if (out || out.error().code != payments::INSUFFICIENT_FUNDS) {
+        if (out || out.error().code != INSUFFICIENT_FUNDS) {
             return out;
         }
     }

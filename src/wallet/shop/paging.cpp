@@ -15,9 +15,7 @@ Outcome<Position> Position::parse(std::string_view cursor) {
     const char* const end = cursor.data() + cursor.size();
     const auto [point, error] = std::from_chars(cursor.data(), end, out.created_ms);
     if (error != std::errc() || point == end || *point != '.') {
-        return Err(
-            Error(payments::INVALID_REQUEST,
-                  "'after' is not a valid cursor; use the field 'next' of the previous page"));
+        return fail(INVALID_REQUEST, msg::cursor_invalid());
     }
     out.id.assign(point + 1, end);
     return out;

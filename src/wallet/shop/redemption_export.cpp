@@ -11,7 +11,6 @@
 namespace otento::shop {
 namespace {
 
-using payments::Wording;
 
 // Spreadsheets refer to columns by position, so new columns must go at the end.
 constexpr Wording EXPORT_HEADINGS[] = {
@@ -48,8 +47,7 @@ Outcome<MonthRange> parse_month(const std::string& text, const cctz::time_zone& 
     cctz::time_point<cctz::seconds> start;
     if (text.size() != std::string_view("YYYY-MM").size() ||
         !cctz::parse("%E4Y-%m", text, utc, &start) || cctz::format("%E4Y-%m", start, utc) != text) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "the field 'month' must be a year and month, such as 2027-01"));
+        return fail(INVALID_REQUEST, msg::month_invalid());
     }
     const cctz::civil_month month(cctz::convert(start, utc));
     const auto start_ms = [&](cctz::civil_month of) {
@@ -68,7 +66,7 @@ struct ExportLine {
 
 struct ExportFormat {
     cctz::time_zone zone;
-    payments::Language language = payments::Language::en;
+    Language language = Language{};
     unsigned decimals = 0;
 
     [[nodiscard]] std::string time(int64_t ms) const {
@@ -104,7 +102,7 @@ struct ExportFormat {
 }  // namespace
 
 Outcome<money::Table> export_redemptions(const Services& services, const std::string& month,
-                                         payments::Language language) {
+                                         Language language) {
     TRY(const auto company, payments::read_company(services.database, services.coin));
     const ExportFormat format{
         .zone = company.zone(), .language = language, .decimals = services.coin.decimals};

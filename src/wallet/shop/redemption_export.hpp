@@ -12,6 +12,6 @@ namespace otento::shop {
 /// @param month  As YYYY-MM, in the company's time zone.
 [[nodiscard]] Outcome<money::Table> export_redemptions(const Services& services,
                                                        const std::string& month,
-                                                       payments::Language language);
+                                                       Language language);
 
 }  // namespace otento::shop

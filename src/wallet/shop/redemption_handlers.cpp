@@ -92,9 +92,7 @@ api::HandlerResult get_all_redemptions(api::Request& request) {
     const std::string name = request.value("status");
     const auto status = redemption_status_from(name);
     if (!status && !name.empty()) {
-        return Err(Error(
-            payments::INVALID_REQUEST,
-            "the field 'status' must be paying, failed, open, fulfilled, refunding or refunded"));
+        return fail(INVALID_REQUEST, "the field 'status' must be paying, failed, open, fulfilled, refunding or refunded");
     }
     TRY(const auto page, list_redemptions(services_for(request), status, query));
     return redemptions_response(request.context, page);

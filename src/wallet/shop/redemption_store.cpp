@@ -123,7 +123,7 @@ Outcome<std::vector<Redemption>> select_redemptions(sql::Database& database,
 Outcome<Redemption> read_redemption(sql::Database& database, const std::string& id) {
     TRY(auto found, select_redemptions(database, "r.id = $1", {id}));
     if (found.empty()) {
-        return Err(Error(REDEMPTION_NOT_FOUND, "no redemption has this ID"));
+        return fail(REDEMPTION_NOT_FOUND, msg::redemption_not_found());
     }
     return std::move(found.front());
 }

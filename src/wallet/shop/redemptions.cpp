@@ -19,8 +19,8 @@ namespace otento::shop {
 namespace {
 
 // The starts of the messages in the user's history, which end with the reward's name.
-constexpr payments::Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
-constexpr payments::Wording REFUND_MESSAGE{"Refund: ", "特典の返金："};
+constexpr Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
+constexpr Wording REFUND_MESSAGE{"Refund: ", "特典の返金："};
 
 /// One statement reads all of it, because the indexer confirms a payment and lowers the balance at
 /// once.
@@ -80,7 +80,7 @@ struct RedemptionTerms {
 
 /// Returns a message for a user's history in the user's language.
 Outcome<std::string> history_message(const Services& services, const User& user,
-                                     const payments::Wording& start, const std::string& name) {
+                                     const Wording& start, const std::string& name) {
     TRY(const auto company, payments::read_company(services.database, services.coin));
     return std::string(start.in(user.language.value_or(company.language))) + name;
 }
@@ -110,10 +110,7 @@ Outcome<void> check_spendable(const Services& services, const Spending& spending
     const uint256 balance = spending.balance.value_or(indexed);
     const uint256 available = balance - std::min(pending, balance);
     if (price > available) {
-        return Err(Error(payments::INSUFFICIENT_FUNDS,
-                         fmt::format("insufficient funds: available balance is {} {}",
-                                     money::format_amount(available, services.coin.decimals),
-                                     services.coin.symbol)));
+        return fail(INSUFFICIENT_FUNDS, msg::insufficient_funds({.amount = money::format_amount(available, services.coin.decimals), .symbol = services.coin.symbol}));
     }
     return {};
 }
@@ -127,13 +124,10 @@ Outcome<void> check_order(const Services& services, const Spending& spending,
         return Err(reward_not_found());
     }
     if (reward.price != order.price) {
-        return Err(Error(REWARD_PRICE_CHANGED,
-                         fmt::format("the price of this reward has changed to {} {}",
-                                     money::format_amount(reward.price, services.coin.decimals),
-                                     services.coin.symbol)));
+        return fail(REWARD_PRICE_CHANGED, msg::price_changed({.amount = money::format_amount(reward.price, services.coin.decimals), .symbol = services.coin.symbol}));
     }
     if (reward.stock == 0) {
-        return Err(Error(REWARD_SOLD_OUT, "this reward is sold out; choose another one"));
+        return fail(REWARD_SOLD_OUT, msg::sold_out());
     }
     return check_spendable(services, spending, order.price);
 }
@@ -258,13 +252,11 @@ Outcome<Redemption> lock_and_settle(const Services& services, const std::string&
 /// Fails unless the treasury has burned the redemption's price and has not returned it.
 Outcome<void> check_paid(const Redemption& redemption) {
     if (redemption.payment.state != Payment::State::done) {
-        return Err(Error(REDEMPTION_STATUS_CONFLICT,
-                         "this redemption is not paid: its payment is pending or has failed"));
+        return fail(REDEMPTION_STATUS_CONFLICT, msg::redemption_not_paid());
     }
     if (redemption.status() == RedemptionStatus::refunding ||
         redemption.status() == RedemptionStatus::refunded) {
-        return Err(Error(REDEMPTION_STATUS_CONFLICT,
-                         "the coins of this redemption have already been returned"));
+        return fail(REDEMPTION_STATUS_CONFLICT, msg::already_refunded());
     }
     return {};
 }
@@ -278,18 +270,14 @@ Outcome<payments::Action> refund_action(const payments::AdminContext& context,
         .amount = redemption.price,
         .recipients = 1,
         .note = reason,
-        .description = fmt::format("refund {} {} to {} for the reward \"{}\", \"{}\"",
-                                   money::format_amount(redemption.price, context.coin.decimals),
-                                   context.coin.symbol, user, redemption.reward_name, reason),
+        .description = msg::refund_reward({.amount = money::format_amount(redemption.price, context.coin.decimals), .reason = reason, .reward = redemption.reward_name, .symbol = context.coin.symbol, .user = user}),
         .details = {{"redemption", redemption.position.id}}};
 }
 
 Outcome<void> check_refundable(const Redemption& redemption) {
     TRY_VOID(check_paid(redemption));
     if (!redemption.user.active) {
-        return Err(Error(payments::USER_NOT_FOUND,
-                         "cannot refund the redemption because its user is disabled; enable "
-                         "the account first"));
+        return fail(USER_NOT_FOUND, msg::refund_user_disabled());
     }
     return {};
 }
@@ -349,8 +337,7 @@ Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
                                              context.admin.id));
             TRY_VOID(payments::record_audit_event(
                 database, context.admin,
-                fmt::format("fulfilled the redemption of \"{}\" by {}", redemption.reward_name,
-                            redemption.user.id)));
+                msg::fulfilled_redemption({.reward = redemption.reward_name, .user = redemption.user.id})));
         }
         return read_redemption(database, id);
     });
@@ -364,7 +351,7 @@ Outcome<RefundResult> refund_redemption(const payments::AdminContext& context,
     TRY_VOID(check_idempotency_key(context.idempotency_key));
     TRY_VOID(check_length("reason", reason, NOTE_CHARACTERS_MAX));
     if (reason.empty()) {
-        return Err(Error(payments::INVALID_REQUEST, "a refund needs a reason"));
+        return fail(INVALID_REQUEST, msg::refund_needs_reason());
     }
     return payments::transact_as_admin(context.database, [&]() -> Outcome<RefundResult> {
         TRY(Redemption redemption, lock_and_settle(services, id));

@@ -56,7 +56,7 @@ api::HandlerResult get_requests(api::Request& request) {
     TRY(const PageQuery query, read_page_query(request));
     const std::string role = request.value("role");
     if (!role.empty() && role != "mine" && role != "payer") {
-        return Err(Error(payments::INVALID_REQUEST, "the field 'role' must be mine or payer"));
+        return fail(INVALID_REQUEST, "the field 'role' must be mine or payer");
     }
     TRY(const auto page,
         list_requests(services_for(request), request.caller(),

@@ -130,8 +130,8 @@ Outcome<CoinRequest> lock_request(const Services& services, const User& viewer,
 
 Error already_paid(const CoinRequest& request) {
     return request.paying
-               ? Error(PAYMENT_REQUEST_PAID, "a payment of this request is already in progress")
-               : Error(PAYMENT_REQUEST_PAID, "this request has already been paid");
+               ? Error(PAYMENT_REQUEST_PAID, msg::request_being_paid())
+               : Error(PAYMENT_REQUEST_PAID, msg::request_already_paid());
 }
 
 /// Makes a user's paid requests stop counting toward the limit of open ones.
@@ -152,12 +152,11 @@ Outcome<void> check_payer(sql::Database& database, const CoinRequest& request) {
         return {};
     }
     if (id == request.recipient.id) {
-        return Err(Error(payments::SELF_PAYMENT,
-                         "you cannot request a payment from yourself; choose another payer"));
+        return fail(SELF_PAYMENT, msg::self_request());
     }
     TRY(const auto payer, payments::find_user(database, id));
     if (!payer || !payer->active || id == payments::TREASURY_ID) {
-        return Err(Error(payments::USER_NOT_FOUND, "the payer does not exist or is disabled"));
+        return fail(USER_NOT_FOUND, msg::payer_not_found());
     }
     return {};
 }
@@ -178,10 +177,7 @@ Outcome<void> store_request(const Services& services, const CoinRequest& request
         database.run("SELECT count(*) FROM payment_requests WHERE person = $1 AND closed = 0",
                      {request.recipient.id}));
     if (open[0].number() >= OPEN_REQUESTS_MAX) {
-        return Err(Error(
-            TOO_MANY_PAYMENT_REQUESTS,
-            fmt::format("you have {} open payment requests, which is the limit; cancel one first",
-                        OPEN_REQUESTS_MAX)));
+        return fail(TOO_MANY_PAYMENT_REQUESTS, msg::too_many_requests({.count = OPEN_REQUESTS_MAX}));
     }
     const std::string reference =
         terms.reusable ? "none"
@@ -211,7 +207,7 @@ Outcome<Payment> create_transfer(const Services& services, const Spending& spend
         return Err(already_paid(request));
     }
     const Error canceled(PAYMENT_REQUEST_CANCELED,
-                         "this request was canceled; ask the recipient for a new one");
+                         msg::request_canceled());
     if (!request.recipient.active) {
         return Err(canceled);
     }
@@ -275,8 +271,7 @@ Outcome<CoinRequest> read_request(const Services& services, const User& viewer,
                                   const std::string& id) {
     TRY(auto found, select_requests(services, "r.id = $1", {id}));
     if (found.empty() || (found[0].payer && !is_party(found[0], viewer))) {
-        return Err(Error(PAYMENT_REQUEST_NOT_FOUND,
-                         "this payment request does not exist or is meant for another user"));
+        return fail(PAYMENT_REQUEST_NOT_FOUND, msg::request_not_found());
     }
     return std::move(found[0]);
 }
@@ -335,8 +330,7 @@ Outcome<CoinRequest> cancel_request(const Services& services, const User& caller
     return sql::transact(services.database, [&]() -> Outcome<CoinRequest> {
         TRY(CoinRequest request, lock_request(services, caller, id));
         if (!is_party(request, caller)) {
-            return Err(Error(payments::PERMISSION_DENIED,
-                             "only the recipient or the named payer can cancel a payment request"));
+            return fail(PERMISSION_DENIED, msg::cancel_forbidden());
         }
         if (request.paying || request.status == RequestStatus::paid) {
             return Err(already_paid(request));

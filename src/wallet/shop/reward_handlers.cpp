@@ -44,10 +44,7 @@ Outcome<int64_t> parse_stock(std::string_view typed) {
     }
     const auto stock = money::parse_amount(typed, 0);
     if (!stock || *stock > uint256(uint64_t{STOCK_MAX})) {
-        return Err(Error(
-            payments::INVALID_REQUEST,
-            fmt::format("the stock must be a whole number from 0 to {}, or empty for no limit",
-                        STOCK_MAX)));
+        return fail(INVALID_REQUEST, msg::stock_invalid({.max = STOCK_MAX}));
     }
     return static_cast<int64_t>(stock->limbs[0]);
 }

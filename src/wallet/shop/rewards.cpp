@@ -45,8 +45,7 @@ Outcome<void> apply_change(sql::Database& database, const RewardChange& change, 
     reward.stock = change.stock.value_or(reward.stock);
     reward.active = change.active.value_or(reward.active);
     if (reward.name.empty() || reward.price.is_zero()) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "a reward needs a name and a price that is greater than zero"));
+        return fail(INVALID_REQUEST, msg::reward_invalid());
     }
     TRY_VOID(check_length("name", reward.name, REWARD_NAME_CHARACTERS_MAX));
     TRY_VOID(check_length("description", reward.description, DESCRIPTION_CHARACTERS_MAX));
@@ -66,8 +65,8 @@ std::string describe_reward(const Reward& reward, bool is_new, unsigned decimals
         fmt::format("price={}, stock={}, active={}", money::format_amount(reward.price, decimals),
                     reward.stock == UNLIMITED_STOCK ? "unlimited" : std::to_string(reward.stock),
                     reward.active);
-    return is_new ? fmt::format("created the reward \"{}\": {}", reward.name, terms)
-                  : fmt::format("changed the reward \"{}\": {}", reward.name, terms);
+    return is_new ? msg::created_reward({.name = reward.name, .terms = terms})
+                  : msg::changed_reward({.name = reward.name, .terms = terms});
 }
 
 }  // namespace
@@ -136,7 +135,7 @@ Outcome<void> return_item(sql::Database& database, const std::string& reward_id)
 }
 
 Error reward_not_found() {
-    return {REWARD_NOT_FOUND, "this reward does not exist or is no longer offered"};
+    return {REWARD_NOT_FOUND, msg::reward_not_found()};
 }
 
 }  // namespace otento::shop

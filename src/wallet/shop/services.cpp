@@ -37,15 +37,14 @@ Outcome<void> check_idempotency_key(std::string_view key) {
 
 Outcome<void> check_length(std::string_view name, std::string_view text, size_t max) {
     if (payments::character_count(text) > max) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         fmt::format("the field '{}' is longer than {} characters", name, max)));
+        return fail(INVALID_REQUEST, msg::field_too_long({.max = max, .name = name}));
     }
     return {};
 }
 
 Outcome<void> check_amount(const uint256& amount) {
     if (amount.is_zero()) {
-        return Err(Error(payments::INVALID_AMOUNT, "the amount must be greater than zero"));
+        return fail(INVALID_AMOUNT, msg::amount_zero());
     }
     return payments::check_summable(amount);
 }
@@ -63,8 +62,7 @@ std::optional<Payment::State> payment_state_from(std::string_view name) noexcept
 Outcome<User> stored_user(sql::Database& database, const std::string& id) {
     TRY(auto user, payments::find_user(database, id));
     if (!user) {
-        return Err(Error(payments::INTERNAL_ERROR,
-                         "an account is missing from the database; check it for lost rows"));
+        return fail(INTERNAL_ERROR, msg::account_missing());
     }
     return *std::move(user);
 }

@@ -7,8 +7,6 @@
 
 namespace otento::shop {
 
-using payments::Error;
-using payments::Outcome;
 using payments::Payment;
 using payments::User;
 

@@ -64,10 +64,10 @@ TEST_F(ShopTest, subtracts_pending_transfers_and_redemptions_from_the_balance) {
 TEST_F(ShopTest, accepts_only_a_repeated_redemption_while_the_ledger_is_unavailable) {
     Spending spending = with_100_coins(jo);
     ASSERT_TRUE(redeem_mug(spending));
-    spending.unavailable.emplace(payments::CHAIN_UNAVAILABLE, "");
+    spending.unavailable.emplace(CHAIN_UNAVAILABLE, "");
     EXPECT_TRUE(redeem_mug(spending));
     spending.idempotency_key = "new";
-    EXPECT_EQ(redeem_mug(spending).error().code, payments::CHAIN_UNAVAILABLE);
+    EXPECT_EQ(redeem_mug(spending).error().code, CHAIN_UNAVAILABLE);
 }
 
 TEST_F(ShopTest, announces_fulfills_and_refunds_a_redemption_only_when_it_is_paid) {
@@ -100,7 +100,7 @@ TEST_F(ShopTest, does_not_refund_a_payment_that_failed_after_a_ledger_restore) {
 TEST_F(ShopTest, does_not_refund_to_a_disabled_user) {
     const std::string of_leaver = paid_redemption(kim);
     ASSERT_TRUE(payments::update_user(*database, kim.id, {.active = false}));
-    EXPECT_EQ(refund(of_leaver).error().code, payments::USER_NOT_FOUND);
+    EXPECT_EQ(refund(of_leaver).error().code, USER_NOT_FOUND);
     EXPECT_EQ(minted(kim), 0);
 }
 

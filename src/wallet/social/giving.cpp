@@ -21,7 +21,6 @@
 namespace otento::social {
 namespace {
 
-using payments::INVALID_REQUEST;
 using payments::Payment;
 
 /// Returns the first 128 bits of the hash of several texts. Payments' references depend on it, so
@@ -94,10 +93,7 @@ Outcome<uint256> allowance_left(const Giver& giver) {
 Outcome<void> check_allowance(const Giver& giver, const uint256& amount, size_t bonuses) {
     TRY(const uint256 left, allowance_left(giver));
     if (amount > left / uint256(bonuses)) {
-        return Err(
-            Error(ALLOWANCE_EXCEEDED,
-                  fmt::format("your allowance is too small: you have {} {} left to give",
-                              money::format_amount(left, giver.coin.decimals), giver.coin.symbol)));
+        return fail(ALLOWANCE_EXCEEDED, msg::allowance_too_small({.amount = money::format_amount(left, giver.coin.decimals), .symbol = giver.coin.symbol}));
     }
     return {};
 }
@@ -165,17 +161,15 @@ Outcome<void> validate_post(const Giver& giver, const NewPost& post) {
     const std::set<std::string> distinct(post.recipients.begin(), post.recipients.end());
     if (distinct.empty() || distinct.size() > POST_RECIPIENTS_MAX ||
         distinct.size() != post.recipients.size()) {
-        return Err(Error(INVALID_REQUEST, fmt::format("a post needs 1 to {} different recipients",
-                                                      POST_RECIPIENTS_MAX)));
+        return fail(INVALID_REQUEST, msg::post_recipients_invalid({.max = POST_RECIPIENTS_MAX}));
     }
     if (payments::trim_spaces(post.message).empty()) {
-        return Err(Error(INVALID_REQUEST, "a bonus needs a message that gives the reason"));
+        return fail(INVALID_REQUEST, msg::bonus_needs_message());
     }
     TRY(const payments::Company company, payments::read_company(giver.database, giver.coin));
     if (!post.value.empty() &&
         std::ranges::count(company.values, post.value, &payments::CompanyValue::id) == 0) {
-        return Err(Error(INVALID_REQUEST,
-                         "the company has no such value; choose one of its current values"));
+        return fail(INVALID_REQUEST, msg::value_unknown());
     }
     return {};
 }
@@ -187,8 +181,7 @@ Outcome<std::string> parse_emoji(const std::string& text) {
             return std::string(emoji);
         }
     }
-    return Err(
-        Error(INVALID_REQUEST, fmt::format("the emoji must be one of {}", fmt::join(EMOJI, " "))));
+    return fail(INVALID_REQUEST, msg::emoji_invalid({.choices = fmt::join(EMOJI, " ")}));
 }
 
 /// Stores a user's reaction, and returns false if one of their accounts has reacted already.
@@ -209,7 +202,7 @@ Outcome<Gift> store_reaction(const Giver& giver, const NewReaction& reaction,
                              const std::string& emoji) {
     TRY(const Post post, find_post(giver.database, giver.user, reaction.post));
     if (post.hidden) {
-        return Err(Error(POST_NOT_FOUND, "you cannot react to a hidden post; show it again first"));
+        return fail(POST_NOT_FOUND, msg::post_hidden());
     }
     std::vector<std::string> recipients;
     for (const PostBonus& bonus : post.bonuses) {
@@ -235,8 +228,7 @@ Outcome<Gift> store_reaction(const Giver& giver, const NewReaction& reaction,
         return Gift{.post = post.id};
     }
     if (recipients.empty()) {
-        return Err(Error(payments::SELF_PAYMENT,
-                         "this post has no enabled recipient other than you; react without coins"));
+        return fail(SELF_PAYMENT, msg::reaction_without_recipient());
     }
     TRY(const auto bonuses,
         create_bonuses(giver, {.recipients = recipients,
@@ -295,9 +287,7 @@ Outcome<GiftState> read_gift_state(sql::Database& database, const Gift& gift) {
     bool unindexed = false;
     for (const std::vector<sql::Row>& rows : found) {
         if (rows.empty()) {
-            return Err(Error(
-                payments::INTERNAL_ERROR,
-                "the payment is missing from the database; retry with the same Idempotency-Key"));
+            return fail(INTERNAL_ERROR, msg::payment_missing());
         }
         const sql::Row& row = rows[0];
         if (row.text("state") == to_string(Payment::State::sending)) {

@@ -53,7 +53,7 @@ TEST_F(Giving, stores_no_bonus_if_one_recipient_is_invalid) {
 TEST_F(Giving, repeats_a_request_without_a_ledger_and_rejects_a_different_one) {
     const Gift first = *create_post(giver(jo, "key"), to_both(50));
     Giver offline = giver(jo, "key");
-    offline.allowance = Err(Error(payments::CHAIN_UNAVAILABLE, "no node responds"));
+    offline.allowance = fail(CHAIN_UNAVAILABLE, "no node responds");
     EXPECT_EQ(create_post(offline, to_both(50))->post, first.post);
     EXPECT_EQ(
         code_of(create_post(offline, {.recipients = {kim.id}, .amount = 50, .message = "Thanks"})),

@@ -34,9 +34,7 @@ int64_t moderation_time_ms() {
 Outcome<std::string> parse_reason(std::string_view text) {
     text = payments::trim_spaces(text);
     if (payments::character_count(text) > REASON_CHARACTERS_MAX) {
-        return Err(
-            Error(payments::INVALID_REQUEST,
-                  fmt::format("the reason is longer than {} characters", REASON_CHARACTERS_MAX)));
+        return fail(INVALID_REQUEST, msg::reason_too_long({.max = REASON_CHARACTERS_MAX}));
     }
     return std::string(text);
 }
@@ -53,7 +51,7 @@ Outcome<void> hide_post(sql::Database& database, const User& admin, const Post& 
     // Auditors read the log, so it must not contain the message.
     TRY_VOID(payments::record_audit_event(
         database, admin,
-        fmt::format("hid the post {} by {}, \"{}\"", post.id, author_label(post), reason)));
+        msg::hid_post({.post = post.id, .reason = reason, .user = author_label(post)})));
     if (post.author.id.empty()) {
         return {};
     }
@@ -113,8 +111,7 @@ Outcome<void> report_post(sql::Database& database, const User& reporter, const s
 Outcome<void> set_visibility(sql::Database& database, const User& admin, const Visibility& change) {
     TRY(const std::string reason, parse_reason(change.reason));
     if (change.hidden && reason.empty()) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "hiding a post needs a reason, which its author will see"));
+        return fail(INVALID_REQUEST, msg::hiding_needs_reason());
     }
     return payments::transact_as_admin(database, [&]() -> Outcome<void> {
         TRY(const Post post, find_post(database, admin, change.post));
@@ -140,7 +137,7 @@ Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
         TRY(const auto rows,
             database.run("SELECT outcome FROM post_moderation WHERE post = $1", {post.id}));
         if (rows.empty()) {
-            return Err(Error(REPORT_NOT_FOUND, "no user has reported this post"));
+            return fail(REPORT_NOT_FOUND, msg::post_not_reported());
         }
         if (!rows[0].text().empty()) {
             return {};
@@ -149,7 +146,7 @@ Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
             SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
         return payments::record_audit_event(
             database, admin,
-            fmt::format("dismissed the reports of the post {} by {}", post.id, author_label(post)));
+            msg::dismissed_reports({.post = post.id, .user = author_label(post)}));
     });
 }
 

@@ -33,7 +33,7 @@ api::HandlerResult post_dismiss(api::Request& request) {
 api::HandlerResult get_reports(api::Request& request) {
     const std::string state = request.value("state");
     if (!state.empty() && state != "open" && state != "closed") {
-        return Err(Error(payments::INVALID_REQUEST, "the field 'state' must be open or closed"));
+        return fail(INVALID_REQUEST, "the field 'state' must be open or closed");
     }
     TRY(const PageRequest wanted, requested_page(request));
     TRY_VOID(catch_up(request.context, request.database));

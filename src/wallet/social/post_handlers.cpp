@@ -44,18 +44,16 @@ Outcome<LedgerAllowance> read_ledger_allowance(const Request& request) {
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     if (index.hanging) {
-        return Err(Error(payments::CHAIN_UNAVAILABLE, index.problem));
+        return fail(CHAIN_UNAVAILABLE, index.problem);
     }
     // Only a current history shows whether the request repeats one that a database restore lost.
     if (index.recovering) {
-        return Err(Error(payments::CHAIN_UNAVAILABLE,
-                         "the wallet is catching up with the ledger; retry with the same "
-                         "Idempotency-Key"));
+        return fail(CHAIN_UNAVAILABLE, msg::catching_up_retry());
     }
     TRY(const auto position, payments::read_index_position(request.database, context.coin));
     const uint64_t block = std::max(position.next, context.coin.first_block + 1) - 1;
     const std::vector<Bytes> calls{coin::bonus_allowance(request.caller().address)};
-    TRY(const auto words, payments::from_node(context.with_node([&](coin::NodeClient& node) {
+    TRY(const auto words, with_code(CHAIN_UNAVAILABLE, context.with_node([&](coin::NodeClient& node) {
             auto results = node.call(context.coin.contract, calls, block);
             // A node may lack the state of that block. At the latest one, a bonus that is not
             // confirmed yet can count twice, but none is missed.
@@ -83,7 +81,7 @@ Outcome<net::HttpResponse> gift_response(api::Context& context, sql::Database& d
     }
     const bool pending = state.state == payments::Payment::State::sending;
     if (pending && state.failure.empty()) {
-        state.failure = state.awaits_index ? "the wallet is catching up with the ledger"
+        state.failure = state.awaits_index ? msg::catching_up()
                                            : api::waiting_reason(context.outbox.status());
     }
     jsonrpc::Writer out;
@@ -146,8 +144,7 @@ HandlerResult post_unreact(Request& request) {
 Outcome<FeedFilter> requested_feed(const Request& request) {
     const std::string filter = request.value("filter");
     if (!filter.empty() && filter != "everyone" && filter != "department" && filter != "me") {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "the field 'filter' must be everyone, department or me"));
+        return fail(INVALID_REQUEST, "the field 'filter' must be everyone, department or me");
     }
     if (const std::string id = request.value("person"); !id.empty()) {
         TRY(const User person, find_person(request.database, id));

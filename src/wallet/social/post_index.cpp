@@ -87,9 +87,7 @@ struct IndexState {
 Outcome<IndexState> read_index_state(sql::Database& database) {
     TRY(const auto rows, database.run(SELECT_INDEX_STATE, {std::string(POST_INDEX_LOCK)}));
     if (rows.empty()) {
-        return Err(Error(payments::INTERNAL_ERROR,
-                         "the lock of the post index is missing from the database; check the "
-                         "database for lost rows"));
+        return fail(INTERNAL_ERROR, msg::post_lock_missing());
     }
     const sql::Row& row = rows[0];
     return IndexState{.empty = row.text("first_entry").empty(),

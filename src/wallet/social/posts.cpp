@@ -201,8 +201,7 @@ Outcome<Post> find_post(sql::Database& database, const User& viewer,
         TRY(posts, read_posts(database, viewer, {&id, 1}));
     }
     if (posts.empty() || (posts[0].hidden && viewer.role != payments::Role::admin)) {
-        return Err(
-            Error(POST_NOT_FOUND, "this post does not exist, or an administrator has hidden it"));
+        return fail(POST_NOT_FOUND, msg::post_not_found());
     }
     return std::move(posts[0]);
 }
@@ -241,7 +240,7 @@ Outcome<User> find_person(sql::Database& database, const std::string& id) {
         TRY(user, payments::find_user(database, std::string(user->merged_into)));
     }
     if (!user || id == payments::TREASURY_ID) {
-        return Err(Error(payments::USER_NOT_FOUND, "no user has this ID"));
+        return fail(USER_NOT_FOUND, msg::user_not_found());
     }
     return *std::move(user);
 }
@@ -251,9 +250,7 @@ Outcome<int64_t> parse_cursor(std::string_view text) {
     const char* const end = text.data() + text.size();
     if (!text.empty() &&
         std::from_chars(text.data(), end, out) != std::from_chars_result{end, {}}) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "'after' is not a valid cursor; use the value of 'next' from the "
-                         "previous page"));
+        return fail(INVALID_REQUEST, msg::cursor_invalid());
     }
     return out;
 }

@@ -6,8 +6,6 @@
 
 namespace otento::social {
 
-using payments::Error;
-using payments::Outcome;
 using payments::User;
 
 /// Selects a page of a list.

@@ -384,11 +384,9 @@ class Postgres final : public Database {
         is_read_only_ = is_read_only_ || (code != nullptr && code == READ_ONLY_STATE);
         if (code != nullptr && std::ranges::count(SHARED_SESSION_STATES, code) != 0) {
             return {.text =
-                        "database error: the connection is shared with other clients; set the "
-                        "connection pooler to session mode"};
+                        msg::database_pooler()};
         }
-        return {.text = fmt::format("database error: {}",
-                                    message == nullptr ? PQerrorMessage(connection_) : message),
+        return {.text = msg::database_error({.cause = message == nullptr ? PQerrorMessage(connection_) : message}),
                 .already_exists =
                     code != nullptr && std::ranges::count(ALREADY_EXISTS_STATES, code) != 0};
     }

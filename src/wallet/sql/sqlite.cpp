@@ -126,7 +126,7 @@ class SqliteConnection {
   private:
     Failure failure_of(int code) const {
         const int extended = sqlite3_extended_errcode(handle_);
-        return {.text = fmt::format("database error: {}", sqlite3_errmsg(handle_)),
+        return {.text = msg::database_error({.cause = sqlite3_errmsg(handle_)}),
                 .already_exists =
                     code == SQLITE_CONSTRAINT && (extended == SQLITE_CONSTRAINT_UNIQUE ||
                                                   extended == SQLITE_CONSTRAINT_PRIMARYKEY)};

@@ -19,11 +19,11 @@ Cell number_cell(std::string_view stored) {
     double value = 0;
     const auto [end, error] = std::from_chars(stored.data(), stored.data() + stored.size(), value);
     if (error != std::errc() || end != stored.data() + stored.size() || !std::isfinite(value)) {
-        return {.type = Cell::Type::unusable, .text = "holds an invalid number; type it again"};
+        return {.type = Cell::Type::unusable, .text = msg::cell_invalid_number()};
     }
     if (std::abs(value) >= INEXACT_NUMBER_MIN) {
         return {.type = Cell::Type::unusable,
-                .text = "has more than the 15 digits that a spreadsheet keeps; format it as text"};
+                .text = msg::cell_too_many_digits()};
     }
     if (value == 0) {
         return {.type = Cell::Type::number, .text = "0"};

@@ -21,7 +21,7 @@ class DelimitedReader {
                 }
                 if (++row.field_count > COLUMNS_MAX) {
                     return Err(Problem{
-                        line_, fmt::format("the line has more than {} cells", COLUMNS_MAX)});
+                        line_, msg::too_many_cells({.max = COLUMNS_MAX})});
                 }
                 more = offset_ < text_.size() && text_[offset_] == separator_;
             }
@@ -66,12 +66,12 @@ class DelimitedReader {
                 ++offset_;
                 skip_spaces();
                 if (!at_field_end()) {
-                    return Err(Problem{line_, "unexpected text after a closing quotation mark"});
+                    return Err(Problem{line_, msg::text_after_quote()});
                 }
                 return out;
             }
         }
-        return Err(Problem{first_line, "a quotation mark is never closed"});
+        return Err(Problem{first_line, msg::quote_not_closed()});
     }
 
     std::string_view text_;

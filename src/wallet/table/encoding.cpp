@@ -146,8 +146,7 @@ Result<std::string, Problem> decode_unicode(std::string_view bytes) {
 
 Result<std::string, Problem> decode_file(std::string_view bytes, std::string_view encoding) {
     if (!encoding.empty() && encoding != "shift_jis" && encoding != "windows-1252") {
-        return Err(Problem{.text = "the encoding must be shift_jis or windows-1252; UTF-8 and "
-                                   "UTF-16 are always detected"});
+        return Err(Problem{.text = msg::encoding_unknown()});
     }
     auto unicode = decode_unicode(bytes);
     // A byte order mark declares Unicode, and neither code page uses NUL bytes for text.
@@ -162,10 +161,8 @@ Result<std::string, Problem> decode_file(std::string_view bytes, std::string_vie
         return Err(Problem{
             .line = unicode.error().line,
             .text = encoding.empty()
-                        ? "the text is not UTF-8, and is not clearly Shift_JIS or Windows-1252; "
-                          "save the file as .xlsx or 'CSV UTF-8', or choose its encoding"
-                        : fmt::format("the file is not valid {}; save it as .xlsx or 'CSV UTF-8'",
-                                      encoding)});
+                        ? msg::encoding_unclear()
+                        : msg::encoding_invalid({.encoding = encoding})});
     }
     return decode_unicode(*converted);
 }

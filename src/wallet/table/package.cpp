@@ -88,9 +88,7 @@ bool XmlAttributes::is_true(std::string_view name) const {
 }
 
 Problem damaged_workbook(std::string_view detail) {
-    return {.text = fmt::format(
-                "the workbook cannot be read ({}); open it in a spreadsheet and save it as .xlsx",
-                detail)};
+    return {.text = msg::workbook_unreadable({.cause = detail})};
 }
 
 Package::Package(zip* archive) : archive_(archive, zip_discard) {}
@@ -101,7 +99,7 @@ Result<Package, Problem> Package::open(std::string_view bytes) {
         source == nullptr ? nullptr : zip_open_from_source(source, ZIP_RDONLY, nullptr);
     if (archive == nullptr) {
         zip_source_free(source);
-        return Err(damaged_workbook("the ZIP archive is incomplete"));
+        return Err(damaged_workbook(msg::zip_incomplete()));
     }
     return Package(archive);
 }
@@ -114,7 +112,7 @@ Result<void, Problem> Package::read_xml(const std::string& path, const XmlHandle
     const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file(
         zip_fopen(archive_.get(), path.c_str(), ZIP_FL_NOCASE), zip_fclose);
     if (!file) {
-        return Err(damaged_workbook("a part is missing or encrypted"));
+        return Err(damaged_workbook(msg::part_missing()));
     }
     XmlParser parser(handlers);
     std::string chunk(XML_CHUNK_BYTES, '\0');
@@ -122,15 +120,12 @@ Result<void, Problem> Package::read_xml(const std::string& path, const XmlHandle
     for (bool last = false; !last && !parser.finished;) {
         const zip_int64_t size = zip_fread(file.get(), chunk.data(), chunk.size());
         if (size < 0) {
-            return Err(damaged_workbook("a part cannot be unpacked"));
+            return Err(damaged_workbook(msg::part_damaged()));
         }
         // The sizes in the archive's directory may be false, so count the bytes that come out.
         unpacked_bytes_ += static_cast<size_t>(size);
         if (unpacked_bytes_ > UNPACKED_BYTES_MAX) {
-            return Err(Problem{.text = fmt::format("the workbook unpacks to more than {} MiB; "
-                                                   "remove the sheets and columns that you do not "
-                                                   "need",
-                                                   UNPACKED_BYTES_MAX >> 20)});
+            return Err(Problem{.text = msg::workbook_too_large({.max = UNPACKED_BYTES_MAX >> 20})});
         }
         last = size == 0;
         parser.made_progress = false;
@@ -138,7 +133,7 @@ Result<void, Problem> Package::read_xml(const std::string& path, const XmlHandle
                                       last ? 1 : 0) == XML_STATUS_OK;
         token_bytes = parser.made_progress ? 0 : token_bytes + static_cast<size_t>(size);
         if ((!parsed && !parser.finished) || token_bytes > XML_TOKEN_BYTES_MAX) {
-            return Err(damaged_workbook("a part has invalid or unsupported XML"));
+            return Err(damaged_workbook(msg::part_invalid_xml()));
         }
     }
     return {};

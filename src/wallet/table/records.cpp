@@ -92,9 +92,7 @@ class RecordCollector {
             columns_[column] = cells[0]->column;
             if (cells.size() > 1) {
                 problem_ = {row.line,
-                            fmt::format("the columns \"{}\" and \"{}\" have the same meaning; "
-                                        "rename or delete one of them",
-                                        trim_cell(cells[0]->text), trim_cell(cells[1]->text))};
+                            msg::columns_duplicate({.first = trim_cell(cells[0]->text), .second = trim_cell(cells[1]->text)})};
             }
         }
         // Of several optional columns with the same meaning, the first counts.
@@ -114,7 +112,7 @@ class RecordCollector {
         }
         if (records_.size() == ROWS_MAX) {
             problem_ = {row.line,
-                        fmt::format("the file has more than {} rows; split it", ROWS_MAX)};
+                        msg::too_many_rows({.max = ROWS_MAX})};
             return false;
         }
         Record record{.line = row.line};
@@ -130,10 +128,9 @@ class RecordCollector {
                           std::ranges::any_of(row.cells, is_total_label, &Cell::text);
         if (has_split_cell(row)) {
             record.problem =
-                "the line has more cells than the header; put an amount or name that contains the "
-                "separator in quotation marks";
+                msg::more_cells_than_header();
         } else if (row.hidden) {
-            record.problem = "the row is hidden or filtered out; show it or delete it";
+            record.problem = msg::row_hidden();
         }
         records_.push_back(std::move(record));
         return true;
@@ -146,11 +143,9 @@ class RecordCollector {
             return {};
         }
         if (cell->type == Cell::Type::unusable || cell->text.size() > CELL_BYTES_MAX) {
-            record.problem = fmt::format(
-                "the cell in the column \"{}\" {}", trim_cell(cell_in(header_, cell->column)->text),
-                cell->type == Cell::Type::unusable
+            record.problem = msg::in_column({.cause = cell->type == Cell::Type::unusable
                     ? cell->text
-                    : fmt::format("is longer than {} bytes", CELL_BYTES_MAX));
+                    : msg::cell_too_long({.max = CELL_BYTES_MAX}), .column = trim_cell(cell_in(header_, cell->column)->text)});
             return {};
         }
         std::string out(trim_cell(cell->text));
@@ -203,10 +198,8 @@ class RecordCollector {
 
 Problem missing_header(Layout layout) {
     return {.text = layout == Layout::payroll
-                        ? "the file needs a header row with the columns email and amount (or "
-                          "メールアドレス and 金額)"
-                        : "the file needs a header row with the columns name and email (or 氏名 "
-                          "and メールアドレス)"};
+                        ? msg::payroll_header_required()
+                        : msg::import_header_required()};
 }
 
 Result<std::vector<Record>, Problem> read_text_records(const File& file, Layout layout) {
@@ -238,9 +231,7 @@ Result<std::vector<Record>, Problem> read_workbook_records(const File& file, Lay
         TRY(std::vector<Record> records, collector.finish());
         if (out && !out->empty() && !records.empty()) {
             return Err(Problem{
-                .text = fmt::format("the sheets \"{}\" and \"{}\" both have the required columns; "
-                                    "choose a sheet, or hide the others",
-                                    chosen, sheet.name)});
+                .text = msg::sheets_ambiguous({.first = chosen, .second = sheet.name})});
         }
         if (collector.has_header() && (!out || out->empty())) {
             out = std::move(records);
@@ -248,7 +239,7 @@ Result<std::vector<Record>, Problem> read_workbook_records(const File& file, Lay
         }
     }
     if (!sheet_exists) {
-        return Err(Problem{.text = "the workbook has no visible sheet with the chosen name"});
+        return Err(Problem{.text = msg::sheet_not_found()});
     }
     if (!out) {
         return Err(missing_header(layout));
@@ -260,13 +251,10 @@ Result<std::vector<Record>, Problem> read_workbook_records(const File& file, Lay
 
 Result<std::vector<Record>, Problem> read_records(const File& file, Layout layout) {
     if (file.bytes.size() > FILE_BYTES_MAX) {
-        return Err(Problem{.text = fmt::format("the file is larger than {} MiB; remove the columns "
-                                               "that you do not need, or split it",
-                                               FILE_BYTES_MAX >> 20)});
+        return Err(Problem{.text = msg::file_too_large({.max = FILE_BYTES_MAX >> 20})});
     }
     if (file.bytes.starts_with(COMPOUND_FILE_SIGNATURE)) {
-        return Err(Problem{.text = "the file is an .xls workbook or has a password; save it as "
-                                   ".xlsx without a password"});
+        return Err(Problem{.text = msg::file_is_xls()});
     }
     return file.bytes.starts_with(ZIP_SIGNATURE) ? read_workbook_records(file, layout)
                                                  : read_text_records(file, layout);

@@ -58,7 +58,7 @@ Result<std::vector<Relationship>, Problem> read_relationships(Package& package,
     TRY_VOID(package.read_xml(folder + "_rels/" + path.substr(folder.size()) + ".rels",
                               {.start = start}));
     if (out.size() > DEFINITIONS_MAX) {
-        return Err(damaged_workbook("it has more than 1,000 parts"));
+        return Err(damaged_workbook(msg::too_many_parts()));
     }
     return out;
 }
@@ -147,7 +147,7 @@ class Workbook::SheetReader {
         if (has_formula &&
             ((value.empty() && type != "str") || (book_.needs_calculation_ && value == "0"))) {
             return unusable_cell(
-                "has a formula without a saved result; open the file in a spreadsheet and save it");
+                msg::cell_without_result());
         }
         if (value.empty() || type == "str") {
             return {.text = unescape_cell_text(value)};
@@ -158,13 +158,13 @@ class Workbook::SheetReader {
             return {.text = damaged_ ? std::string() : book_.strings_[index]};
         }
         if (type == "e") {
-            return unusable_cell("shows a formula error; correct the formula");
+            return unusable_cell(msg::cell_formula_error());
         }
         if (type == "b") {
             return {.text = value == "0" ? "FALSE" : "TRUE"};
         }
         if (type == "d" || (style < book_.is_date_style_.size() && book_.is_date_style_[style])) {
-            return unusable_cell("is a date, a time or a percentage; format it as a number");
+            return unusable_cell(msg::cell_is_date());
         }
         return number_cell(value);
     }
@@ -181,13 +181,13 @@ class Workbook::SheetReader {
 Result<Workbook, Problem> Workbook::open(std::string_view bytes) {
     TRY(Package package, Package::open(bytes));
     if (!package.contains("_rels/.rels")) {
-        return Err(Problem{.text = "the file is not an Excel workbook; save it as .xlsx or CSV"});
+        return Err(Problem{.text = msg::file_not_workbook()});
     }
     Workbook out(std::move(package));
     TRY(const auto roots, read_relationships(out.package_, ""));
     const auto root = std::ranges::find(roots, "officeDocument", &Relationship::type);
     if (root == roots.end()) {
-        return Err(damaged_workbook("it has no main part"));
+        return Err(damaged_workbook(msg::main_part_missing()));
     }
     TRY(const auto parts, read_relationships(out.package_, root->path));
     const auto start = [&](std::string_view name, const XmlAttributes& attributes) {
@@ -224,8 +224,7 @@ Result<void, Problem> Workbook::read_strings(const std::string& path) {
     };
     TRY_VOID(package_.read_xml(path, {.start = start, .end = end}));
     if (strings_.size() > SHARED_STRINGS_MAX) {
-        return Err(Problem{.text = "the workbook has more than 2,000,000 different texts; remove "
-                                   "the sheets and columns that you do not need"});
+        return Err(Problem{.text = msg::too_many_texts()});
     }
     return {};
 }
@@ -260,7 +259,7 @@ Result<void, Problem> Workbook::read_sheet(const Sheet& sheet, const RowSink& si
     };
     TRY_VOID(package_.read_xml(sheet.path, {.start = start, .end = end}));
     if (reader.damaged()) {
-        return Err(damaged_workbook("a cell has an invalid position or text reference"));
+        return Err(damaged_workbook(msg::cell_reference_invalid()));
     }
     return {};
 }

@@ -61,7 +61,7 @@ HandlerResult get_schedule(Request& request) {
 HandlerResult post_schedule(Request& request) {
     const auto interval = interval_from(request.value("interval"));
     if (!interval) {
-        return Err(Error(payments::INVALID_REQUEST, "the interval must be off, weekly or monthly"));
+        return fail(INVALID_REQUEST, "the interval must be off, weekly or monthly");
     }
     TRY(const Schedule before, read_schedule(request.database, payments::now_ms()));
     uint256 amount = before.amount;
@@ -88,8 +88,7 @@ Outcome<Override> override_at_cursor(const std::string& cursor) {
         return Override{};
     }
     if (space == std::string::npos || payments::valid_prefix(text, text.size()) != text) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "'after' must be the value of 'next' from the previous page"));
+        return fail(INVALID_REQUEST, msg::cursor_invalid());
     }
     return Override{.department = text.substr(space + 1), .user_id = text.substr(0, space)};
 }
@@ -144,7 +143,7 @@ Outcome<ChangePreview> preview_change(const Request& request) {
     }
     const auto interval = interval_from(request.value("interval"));
     if (!interval) {
-        return Err(Error(payments::INVALID_REQUEST, "the interval must be off, weekly or monthly"));
+        return fail(INVALID_REQUEST, "the interval must be off, weekly or monthly");
     }
     TRY(const uint256 amount,
         payments::parse_coin_amount(request.context.coin, request.value("amount")));

@@ -1,7 +1,7 @@
 // The stable error codes of reversals and leavers.
 #pragma once
 
-#include <wallet/payments/error_codes.hpp>
+#include <wallet/messages/error_codes.hpp>
 
 namespace otento::treasury {
 

@@ -188,10 +188,10 @@ Outcome<std::string> submit_changes(const Services& services, Schedule& schedule
     if (changes[0].grant.first_day == 0 || !request.amount.is_zero()) {
         const auto created = payments::create_treasury_payments(
             database, services.signer, services.coin, services.as_wallet().admin, {&request, 1});
-        if (!created && created.error().code == payments::DATABASE_ERROR) {
+        if (!created && created.error().code == DATABASE_ERROR) {
             return Err(created.error());
         }
-        if (!created && created.error().code == payments::USER_NOT_FOUND) {
+        if (!created && created.error().code == USER_NOT_FOUND) {
             // One of the users has been disabled since the changes were planned.
             TRY_VOID(queue_users(database, request.users, Waiting::no));
             return id;

@@ -49,7 +49,7 @@ Outcome<bool> run_with_index(api::Context& context, sql::Database& database) {
 Outcome<void> remind_page(api::Context& context, const ReminderPage& page) {
     std::vector<Bytes> calls;
     std::ranges::transform(page.addresses, std::back_inserter(calls), coin::bonus_allowance);
-    TRY(const auto left, payments::from_node(context.with_node([&](coin::NodeClient& node) {
+    TRY(const auto left, with_code(CHAIN_UNAVAILABLE, context.with_node([&](coin::NodeClient& node) {
             return node.call(context.coin.contract, calls);
         })));
     TRY(const auto lease, context.database_pool.acquire());
@@ -89,9 +89,7 @@ Outcome<void> require_current_index(api::Context& context, sql::Database& databa
     // A stored position before the indexer's shows a restore that the indexer has not noticed yet.
     if (index.recovering || !index.verified || rows.empty() || rows[0].flag("replaying") ||
         rows[0].amount("value") <= uint256(index.indexed)) {
-        return Err(Error(
-            payments::CHAIN_UNAVAILABLE,
-            "the wallet is catching up with the ledger; retry with the same Idempotency-Key"));
+        return fail(CHAIN_UNAVAILABLE, msg::catching_up_retry());
     }
     return {};
 }

@@ -81,8 +81,7 @@ Outcome<payments::Action> leaver_action(const AdminContext& context, const Leave
         .user_id = leaver.user_id,
         .amount = amount,
         .recipients = 1,
-        .description = fmt::format("burn the balance of {} of the leaver {}",
-                                   with_symbol(context.coin, amount), user),
+        .description = msg::burn_leaver_balance({.amount = with_symbol(context.coin, amount), .user = user}),
         .details = {{"key", leaver.key}, {"attempts", std::to_string(leaver.attempts)}}};
 }
 
@@ -112,7 +111,7 @@ Outcome<void> burn_for_leaver(const Services& services, Leaver leaver,
     const payments::PaymentRequest request = leaver_request(leaver, record.action.amount);
     const auto created = payments::create_treasury_payments(
         services.database, services.signer, services.coin, context.admin, {&request, 1});
-    if (!created && created.error().code == payments::DATABASE_ERROR) {
+    if (!created && created.error().code == DATABASE_ERROR) {
         return Err(created.error());
     }
     ++leaver.attempts;
@@ -211,14 +210,13 @@ Outcome<Submission> approve_leaver_burn(const AdminContext& context, payments::A
                             payments::stored_amount(record.action.details["attempts"]).limbs[0])};
     TRY(const auto user, payments::find_user(database, leaver.user_id));
     if (!user || user->active || !user->merged_into.empty()) {
-        return Err(Error(PROPOSAL_OBSOLETE,
-                         "the user was enabled again or merged; withdraw the proposal"));
+        return fail(PROPOSAL_OBSOLETE, msg::leaver_returned());
     }
     TRY(const auto lost, find_lost_burn(context, leaver, *user));
     TRY(const uint256 balance, read_available(database, *user));
     const uint256 amount = lost.value_or(std::min(balance, record.action.amount));
     if (amount.is_zero()) {
-        return Err(Error(PROPOSAL_OBSOLETE, "the leaver has no coins left; withdraw the proposal"));
+        return fail(PROPOSAL_OBSOLETE, msg::leaver_without_coins());
     }
     TRY(record.action, leaver_action(context, leaver, amount));
     if (!lost) {

@@ -43,11 +43,7 @@ Outcome<payments::Action> raise_action(const AdminContext& context, std::span<co
             TRY(names.emplace_back(), payments::user_label(context.database, raise.user_id));
         }
     }
-    out.description = fmt::format(
-        "raise allowances by a total of {} for users who joined or changed department (count: {}): "
-        "{}",
-        with_symbol(context.coin, out.amount), raises.size(),
-        fmt::format("{}{}", fmt::join(names, ", "), names.size() < raises.size() ? ", …" : ""));
+    out.description = msg::raise_allowances({.amount = with_symbol(context.coin, out.amount), .count = raises.size(), .users = fmt::format("{}{}", fmt::join(names, ", "), names.size() < raises.size() ? ", …" : "")});
     return out;
 }
 
@@ -149,9 +145,7 @@ Outcome<Submission> approve_raises(const AdminContext& context, payments::AuditR
     TRY_VOID(lock_users_for_raises(database));
     TRY(const auto raises, read_waiting(database, record.request_id));
     if (raises.empty()) {
-        return Err(Error(PROPOSAL_OBSOLETE,
-                         "none of these users waits for the allowance any more; withdraw the "
-                         "proposal"));
+        return fail(PROPOSAL_OBSOLETE, msg::raise_obsolete());
     }
     const uint256 shown = record.action.amount;
     TRY(record.action, raise_action(context, raises));

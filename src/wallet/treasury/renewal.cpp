@@ -62,7 +62,7 @@ Outcome<Progress> renew(const Services& services, Schedule& schedule) {
     const auto created = payments::create_treasury_payments(
         services.database, services.signer, services.coin, context.admin, {&request, 1});
     if (!created) {
-        if (created.error().code == payments::DATABASE_ERROR) {
+        if (created.error().code == DATABASE_ERROR) {
             return Err(created.error());
         }
         schedule.failure = created.error().text;
@@ -77,7 +77,7 @@ Outcome<Progress> renew(const Services& services, Schedule& schedule) {
     const payments::AdminOperation operation{.payment_id = schedule.payment};
     TRY_VOID(payments::record_action(
         context,
-        {.action = {.kind = RENEWAL_ACTION, .description = "renew the allowances as scheduled"},
+        {.action = {.kind = RENEWAL_ACTION, .description = msg::renew_allowances()},
          .operations = {&operation, 1}}));
     return Progress{.awaited = schedule.payment};
 }

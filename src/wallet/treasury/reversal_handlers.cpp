@@ -86,7 +86,7 @@ HandlerResult post_reversals(Request& request) {
     const auto submission =
         reverse_transactions(request.admin_context(), request.list,
                              std::string(payments::trim_spaces(request.value("reason"))));
-    if (!submission && submission.error().code == payments::SIGNING_POLICY_VIOLATION) {
+    if (!submission && submission.error().code == SIGNING_POLICY_VIOLATION) {
         return reversal_response(Payment::State::failed, submission.error().text);
     }
     return submission ? respond_to_reversal(request, *submission) : Err(submission.error());

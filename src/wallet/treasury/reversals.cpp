@@ -96,9 +96,7 @@ Outcome<bool> is_reversal_lost(const AdminContext& context, const Reversal& reve
 
 Error lacks_coins(const AdminContext& context, const Reversal& reversal, const uint256& available) {
     return Error(REVERSAL_NOT_POSSIBLE,
-                 fmt::format("the recipient has only {} left, but the reversal needs {}",
-                             with_symbol(context.coin, available),
-                             with_symbol(context.coin, reversal.amount)));
+                 msg::reversal_lacks_funds({.left = with_symbol(context.coin, available), .needed = with_symbol(context.coin, reversal.amount)}));
 }
 
 /// Sets the fields that depend on earlier attempts and on the two accounts.
@@ -107,7 +105,7 @@ Outcome<void> check_reversal(const AdminContext& context, Reversal& out) {
     const std::string state = earlier.empty() ? "" : earlier[0].text("state");
     out.attempts = earlier.empty() ? 0 : earlier[0].number("attempt");
     if (state == to_string(Payment::State::sending)) {
-        out.problem = Error(ALREADY_REVERSED, "the transaction is already being reversed");
+        out.problem = Error(ALREADY_REVERSED, msg::being_reversed());
         return {};
     }
     if (state != to_string(Payment::State::done)) {
@@ -116,14 +114,14 @@ Outcome<void> check_reversal(const AdminContext& context, Reversal& out) {
     out.reversed = out.lost || state == to_string(Payment::State::done);
     TRY(const uint256 available, read_available(context.database, *out.to));
     if (out.reversed) {
-        out.problem = Error(ALREADY_REVERSED, "the transaction has already been reversed");
+        out.problem = Error(ALREADY_REVERSED, msg::already_reversed());
     } else if (out.kind == "transfer" && out.from->id == out.to->id) {
         out.problem =
-            Error(REVERSAL_NOT_POSSIBLE, "the sender and the recipient are the same user");
+            Error(REVERSAL_NOT_POSSIBLE, msg::reversal_same_user());
     } else if (out.kind == "transfer" && !out.from->active) {
         out.problem =
             Error(REVERSAL_NOT_POSSIBLE,
-                  "the sender is disabled and cannot get the coins back; enable the user first");
+                  msg::reversal_sender_disabled());
     } else if (available < out.amount) {
         out.problem = lacks_coins(context, out, available);
     }
@@ -179,8 +177,7 @@ Outcome<payments::Action> reversal_action(const AdminContext& context,
     }
     const std::string amount = with_symbol(context.coin, out.amount);
     if (reversals.size() != 1) {
-        const std::string summary = fmt::format("reverse {} payments of {} in total, \"{}\"",
-                                                reversals.size(), amount, reason);
+        const std::string summary = msg::reverse_payments({.amount = amount, .count = reversals.size(), .reason = reason});
         TRY(out.description, payments::with_user_labels(context.database, summary, parties));
         return out;
     }
@@ -189,9 +186,8 @@ Outcome<payments::Action> reversal_action(const AdminContext& context,
     TRY(const std::string to, payments::user_label(context.database, out.user_id));
     out.description =
         reversals[0].kind == "bonus"
-            ? fmt::format("reverse the bonus of {} from {} to {}, \"{}\"", amount, from, to, reason)
-            : fmt::format("reverse the transfer of {} from {} to {}, \"{}\"", amount, from, to,
-                          reason);
+            ? msg::reverse_bonus({.amount = amount, .from = from, .reason = reason, .to = to})
+            : msg::reverse_transfer({.amount = amount, .from = from, .reason = reason, .to = to});
     return out;
 }
 
@@ -257,8 +253,7 @@ Outcome<Reversal> preview_reversal(const AdminContext& context, std::string_view
     Reversal out{.transaction = to_hex0x(hash.value_or(Hash{}))};
     TRY(const auto entries, context.database.run(SELECT_REVERSIBLE_ENTRY, {out.transaction}));
     if (entries.empty()) {
-        return Err(Error(payments::TRANSACTION_NOT_FOUND,
-                         "no confirmed payment has this transaction hash"));
+        return fail(TRANSACTION_NOT_FOUND, msg::transaction_not_found());
     }
     const sql::Row& entry = entries[0];
     out.kind = entry.text("sender") == NOBODY ? "mint" : entry.text("receiver") == NOBODY ? "burn" : entry.text("kind");
@@ -267,10 +262,9 @@ Outcome<Reversal> preview_reversal(const AdminContext& context, std::string_view
     TRY(out.to, owner_of_address(context.database, entry.text("receiver")));
     if (!out.from || !out.to || entries.size() != 1 || out.amount.is_zero()) {
         out.problem = Error(REVERSAL_NOT_POSSIBLE,
-                            "only a bonus or transfer between two users can be reversed; refund a "
-                            "redemption on the rewards page");
+                            msg::reversal_wrong_kind());
     } else if (out.kind == "transfer" && entry.text("category") == payments::REVERSAL_CATEGORY) {
-        out.problem = Error(REVERSAL_NOT_POSSIBLE, "the transaction is itself a reversal");
+        out.problem = Error(REVERSAL_NOT_POSSIBLE, msg::transaction_is_reversal());
     } else {
         out.original = identify_original(context, out.transaction, entry);
         TRY_VOID(check_reversal(context, out));
@@ -282,16 +276,13 @@ Outcome<Submission> reverse_transactions(const AdminContext& context,
                                          std::span<const std::string> transactions,
                                          const std::string& reason) {
     if (context.idempotency_key.empty()) {
-        return Err(Error(payments::IDEMPOTENCY_KEY_REQUIRED,
-                         "a reversal needs an Idempotency-Key header"));
+        return fail(IDEMPOTENCY_KEY_REQUIRED, msg::reversal_needs_key());
     }
     if (transactions.empty() || transactions.size() > REVERSED_AT_ONCE_MAX) {
-        return Err(
-            Error(payments::INVALID_REQUEST,
-                  fmt::format("a reversal needs 1 to {} transactions", REVERSED_AT_ONCE_MAX)));
+        return fail(INVALID_REQUEST, msg::reversal_count_invalid({.max = REVERSED_AT_ONCE_MAX}));
     }
     if (reason.empty()) {
-        return Err(Error(payments::INVALID_REQUEST, "a reversal needs a reason"));
+        return fail(INVALID_REQUEST, msg::reversal_needs_reason());
     }
     TRY_VOID(payments::validate_message(reason));
     const std::string id =

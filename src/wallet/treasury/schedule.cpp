@@ -70,8 +70,7 @@ Outcome<sql::Row> read_schedule_row(sql::Database& database, std::string_view ot
         database.run(fmt::format("SELECT {}, {} FROM allowance_schedule s CROSS JOIN company c",
                                  SCHEDULE_COLUMNS, others)));
     if (rows.empty()) {
-        return Err(Error(payments::INTERNAL_ERROR,
-                         "the allowance schedule is missing from the database; restore a backup"));
+        return fail(INTERNAL_ERROR, msg::schedule_missing());
     }
     return std::move(rows[0]);
 }

@@ -117,14 +117,12 @@ Outcome<uint256> override_or(sql::Database& database, const Override& key, const
 Outcome<std::string> describe_override(const AdminContext& context, const Override& change) {
     const std::string amount = with_symbol(context.coin, change.amount.value_or(uint256{}));
     if (change.user_id.empty()) {
-        return change.amount ? fmt::format("set the allowance of the department \"{}\" to {} each",
-                                           change.department, amount)
-                             : fmt::format("remove the allowance override of the department \"{}\"",
-                                           change.department);
+        return change.amount ? msg::set_department_allowance({.amount = amount, .department = change.department})
+                             : msg::remove_department_allowance({.department = change.department});
     }
     TRY(const std::string user, payments::user_label(context.database, change.user_id));
-    return change.amount ? fmt::format("set the allowance of {} to {}", user, amount)
-                         : fmt::format("remove the allowance override of {}", user);
+    return change.amount ? msg::set_user_allowance({.amount = amount, .user = user})
+                         : msg::remove_user_allowance({.user = user});
 }
 
 Outcome<uint256> complete_override(const AdminContext& context, const Override& change,
@@ -139,7 +137,7 @@ Outcome<uint256> complete_override(const AdminContext& context, const Override& 
     } else {
         TRY(const auto user, payments::find_user(database, change.user_id));
         if (!user || user->id == payments::TREASURY_ID || (!user->active && change.amount)) {
-            return Err(Error(payments::USER_NOT_FOUND, "the user does not exist or is disabled"));
+            return fail(USER_NOT_FOUND, msg::user_unavailable());
         }
         TRY(fallback, override_or(database, {.department = user->department}, fallback));
         action.recipients = 1;
@@ -156,11 +154,11 @@ Outcome<uint256> complete_override(const AdminContext& context, const Override& 
 
 std::string describe_schedule(Interval interval, const std::string& amount) {
     if (interval == Interval::off) {
-        return "turn the allowance schedule off";
+        return msg::schedule_off();
     }
     return interval == Interval::weekly
-               ? fmt::format("renew allowances every week with a default of {}", amount)
-               : fmt::format("renew allowances every month with a default of {}", amount);
+               ? msg::schedule_weekly({.amount = amount})
+               : msg::schedule_monthly({.amount = amount});
 }
 
 Outcome<uint256> complete_schedule(const AdminContext& context, Interval interval,
@@ -178,8 +176,7 @@ Outcome<uint256> complete_schedule(const AdminContext& context, Interval interva
 
 Outcome<void> validate_override(const Override& change) {
     if (change.department.empty() == change.user_id.empty()) {
-        return Err(Error(payments::INVALID_REQUEST,
-                         "an override needs either the field 'department' or the field 'user'"));
+        return fail(INVALID_REQUEST, msg::override_needs_target());
     }
     TRY_VOID(payments::check_summable(change.amount.value_or(uint256{})));
     return {};

@@ -193,7 +193,7 @@ TEST_F(RaiseTest, moves_above_the_limit_wait_for_two_administrators_and_others_d
     renew(2);
     ASSERT_EQ(count("proposals WHERE kind = 'raise' AND amount = '64' AND recipients = 4"), 1);
     EXPECT_NE(approve(aoi)->proposal_id, "");
-    EXPECT_EQ(approve(aoi).error().code, payments::SELF_APPROVAL);
+    EXPECT_EQ(approve(aoi).error().code, SELF_APPROVAL);
     EXPECT_EQ(approve(genki)->proposal_id, "");
     renew(2);
     EXPECT_EQ(users_with("20"), 4);
@@ -241,7 +241,7 @@ TEST_F(RaiseTest, an_approved_change_covers_only_the_users_that_it_counted) {
     ASSERT_NE(change_override(as(aoi), {.department = "X", .amount = uint256(200)})->proposal_id,
               "");
     move("id = '" + jo.id + "'", "X");
-    EXPECT_EQ(approve(genki).error().code, payments::PROPOSAL_GROWN);
+    EXPECT_EQ(approve(genki).error().code, PROPOSAL_GROWN);
     move("id = '" + jo.id + "'", "");
     ASSERT_TRUE(approve(genki));
     move("id = '" + jo.id + "'", "X");

@@ -6,8 +6,6 @@
 namespace otento::treasury {
 
 using payments::AdminContext;
-using payments::Error;
-using payments::Outcome;
 using payments::Submission;
 using payments::User;
 

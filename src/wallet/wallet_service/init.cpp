@@ -17,8 +17,6 @@
 namespace otento::wallet_service {
 namespace {
 
-using payments::Error;
-using payments::Outcome;
 
 constexpr uint64_t DEPLOYMENT_GAS = 5'000'000;
 constexpr int DEPLOYMENT_TIMEOUT_S = 60;
@@ -112,7 +110,7 @@ class CoinDeployer {
             const auto encoded =
                 signer_.sign_unchecked(payments::TREASURY_ID, stored_key, std::move(transaction));
             if (!encoded) {
-                return Err(Error(payments::SIGNER_UNAVAILABLE, encoded.error()));
+                return fail(SIGNER_UNAVAILABLE, encoded.error());
             }
             std::string signed_bytes = to_hex0x(*encoded);
             TRY_VOID(payments::write_metadata(database_, payments::DEPLOYMENT_KEY, signed_bytes));

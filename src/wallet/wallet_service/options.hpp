@@ -2,7 +2,7 @@
 #pragma once
 
 #include <common/base/result.hpp>
-#include <wallet/payments/error.hpp>
+#include <wallet/messages/error.hpp>
 
 #include <functional>
 #include <string>
@@ -41,7 +41,7 @@ struct Storage {
 
 /// Converts the error of a service call into its message.
 template <typename T>
-[[nodiscard]] Result<T, std::string> with_message(payments::Outcome<T> outcome) {
+[[nodiscard]] Result<T, std::string> with_message(Outcome<T> outcome) {
     if (!outcome) {
         return Err(outcome.error().text);
     }

@@ -4,7 +4,7 @@
 
 #include <common/base/error_code.hpp>
 
-namespace otento::payments {
+namespace otento::inline messages {
 
 inline constexpr ErrorCode INVALID_REQUEST{
     "INVALID_REQUEST", "The request body or a field is missing, unknown or malformed.",
@@ -168,4 +168,4 @@ inline constexpr ErrorCode INTERNAL_ERROR{
     "Retry with the same Idempotency-Key. If the error persists, check the database for lost "
     "rows."};
 
-}  // namespace otento::payments
+}  // namespace otento::inline messages
