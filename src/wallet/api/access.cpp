@@ -19,16 +19,6 @@ using payments::Session;
 constexpr uint64_t REJECTION_GAP_MS = 1'000;
 constexpr std::string_view BEARER_PREFIX = "Bearer ";
 
-/// Returns the scope that an API token needs for a route. Empty if API tokens may not use it.
-std::string_view required_scope(const Route& route) {
-    return !route.accepts_api_tokens               ? ""
-           : route.path.starts_with("/api/admin/") ? payments::ADMIN_SCOPE
-           : route.method == "GET"                 ? "read"
-           : route.path == "/api/payments"         ? "pay"
-           : route.path == "/api/bonuses"          ? "bonus"
-                                                   : route.scope;
-}
-
 /// Returns the role that a user's groups give, or nothing if groups do not decide.
 std::optional<Role> role_for_groups(const Settings& settings, const identity::Identity& identity) {
     if (!identity.groups || (settings.admin_group.empty() && settings.auditor_group.empty())) {
@@ -65,7 +55,7 @@ void report_rejection(Context& context, sql::Database& database, RejectionReason
     const int64_t count = context.access.rejections.with([&](auto& all) -> int64_t {
         UnloggedRejections& unlogged = all[{reason, user_id}];
         ++unlogged.count;
-        if (now - unlogged.logged_ms < REJECTION_GAP_MS) {
+        if (now - unlogged.logged_ms < REJECTION_GAP_MS || !database.allows_writes()) {
             return 0;
         }
         return std::exchange(unlogged, {.logged_ms = now}).count;
@@ -166,7 +156,7 @@ Outcome<void> authorize(const Route& route, const Request& request) {
     if (!request.session) {
         return fail(AUTHENTICATION_REQUIRED, msg::login_required());
     }
-    const auto reject = [&](RejectionReason reason, const ErrorCode& code, std::string message) {
+    const auto reject = [&](RejectionReason reason, const ErrorCode& code, Message message) {
         report_rejection(request.context, request.database, reason, request.caller().id);
         return fail(code, std::move(message));
     };
@@ -186,7 +176,7 @@ Outcome<void> authorize(const Route& route, const Request& request) {
     }
     const std::vector<std::string>& scopes = request.session->scopes;
     if (!scopes.empty()) {
-        const std::string_view scope = required_scope(route);
+        const std::string_view scope = route.required_scope();
         const auto has = [&](std::string_view wanted) {
             return !wanted.empty() && std::ranges::count(scopes, wanted) != 0;
         };

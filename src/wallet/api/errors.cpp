@@ -13,6 +13,7 @@ constexpr ErrorStatus ERROR_STATUSES[] = {
     {INVALID_CSV, 400},
     {IDEMPOTENCY_KEY_REQUIRED, 400},
     {INSUFFICIENT_FUNDS, 400},
+    {ALLOWANCE_EXCEEDED, 400},
     {SELF_PAYMENT, 400},
     {AUTHENTICATION_REQUIRED, 403},
     {INVALID_PROVIDER_TOKEN, 403},
@@ -70,9 +71,9 @@ std::span<const ErrorStatus> error_statuses() noexcept {
     return ALL;
 }
 
-net::HttpResponse error_response(const Error& error) {
+net::HttpResponse error_response(const Error& error, Language language) {
     jsonrpc::Writer out;
-    out.begin_object().key("error").string(error.text).key("code").string(error.code.name);
+    out.begin_object().key("error").string(error.text.in(language)).key("code").string(error.code.name);
     net::HttpResponse response = json(out.end_object().take());
     const auto all = error_statuses();
     const auto found = std::ranges::find(all, error.code, &ErrorStatus::code);

@@ -18,6 +18,6 @@ struct ErrorStatus {
 
 /// Returns the response for an error: a JSON object with the message in `error` and the stable code
 /// in `code`.
-[[nodiscard]] net::HttpResponse error_response(const Error& error);
+[[nodiscard]] net::HttpResponse error_response(const Error& error, Language language = {});
 
 }  // namespace otento::api

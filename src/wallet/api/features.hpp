@@ -2,7 +2,7 @@
 #pragma once
 
 #include <wallet/api/jobs.hpp>
-#include <wallet/api/routes.hpp>
+#include <wallet/api/responses.hpp>
 
 namespace otento::payments {
 struct AuditRecord;
@@ -17,12 +17,12 @@ struct ProposalKind {
     Outcome<payments::Submission> (*carry_out)(
         Request& request, const payments::AuditRecord& record) = nullptr;
     /// Responds to the approval, also if it is repeated.
-    HandlerResult (*respond)(Request& request,
-                             const payments::Submission& submission) = respond_to_submission;
+    Operation (*respond)(const Request& request,
+                         const payments::Submission& submission) = respond_to_submission;
 };
 
 struct Feature {
-    std::vector<Route> routes{};
+    Routes routes{};
     std::vector<Job> jobs{};
     std::vector<ErrorStatus> errors{};
     /// Serves a protocol that does not fit the route table, and returns true if the request belongs
@@ -30,6 +30,8 @@ struct Feature {
     bool (*serve)(Context& context, const net::HttpRequest& http,
                   const net::HttpRespond& respond) = nullptr;
     std::vector<ProposalKind> proposal_kinds{};
+    /// Runs after the indexer has stored bonuses, before their requests get responses. May be null.
+    Outcome<void> (*after_bonuses)(Context& context, sql::Database& database) = nullptr;
 };
 
 /// Sets the features of this process. Call it once, before any other function of this module.

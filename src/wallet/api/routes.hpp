@@ -1,151 +1,181 @@
-// The route table of the wallet API, and the helpers that its handlers share.
+// The route table. A handler's signature gives its route's fields (input.hpp) and response
+// (output.hpp), from which the parsing, the OpenAPI document and the clients' types follow.
 #pragma once
 
-#include <common/jsonrpc/writer.hpp>
 #include <wallet/api/context.hpp>
 #include <wallet/api/errors.hpp>
+#include <wallet/api/input.hpp>
+#include <wallet/api/output.hpp>
 #include <wallet/payments/admin_context.hpp>
-#include <wallet/messages/language.hpp>
 #include <wallet/payments/sessions.hpp>
-
-#include <map>
-#include <span>
-#include <string>
-#include <string_view>
 
 namespace otento::api {
 
-/// The minimum role that may use a route. `anonymous` routes need no login.
-enum class Access { anonymous, user, auditor, admin };
+/// The result of a handler that sends a response of one of these types itself, now or later.
+template <typename... Types>
+struct Sent {
+    template <typename T>
+    static constexpr bool ALLOWS = (std::is_same_v<T, Types> || ...);
 
-/// One input of a route: a query parameter of a GET, or a member of the JSON body of a POST.
-struct Field {
-    std::string_view name;
-    std::string_view description;
-    bool required = true;
-    /// True if this request field is an array of strings. A route has at most one such field.
-    bool is_list = false;
+    Sent() = default;
+    template <typename... Fewer>
+        requires(ALLOWS<Fewer> && ...)
+    Sent(Sent<Fewer...>) {}
 };
 
-/// A request as a handler receives it: authenticated, authorized and with its fields parsed.
+/// Sends the response to one request. It may outlive the request's handler.
+struct Responder {
+    net::HttpRespond respond{};
+    Viewer viewer{};
+
+    template <typename T>
+    Sent<T> operator()(const T& value) const {
+        respond(Output(viewer).respond(value));
+        return {};
+    }
+    void reject(const Error& error) const { respond(error_response(error, viewer.language)); }
+};
+
+/// A request as a handler receives it: authenticated and authorized.
 struct Request {
     const net::HttpRequest& http;
     Context& context;
+    /// In the handler of a GET, it rejects every write.
     sql::Database& database;
     /// The caller's session. Empty if the caller is not logged in.
     const std::optional<payments::Session>& session;
-    std::map<std::string, std::string, std::less<>>
-        values{};  ///< The query parameters or body fields that the client sent, by name.
-    /// The strings that the client sent in the request's array field. A route has at most one such
-    /// field.
-    std::vector<std::string> list{};
-    /// The callback that sends the HTTP response, for a handler that responds after it has
-    /// returned.
-    net::HttpRespond respond{};
+    Responder send{};
 
     /// Returns the logged-in user. Must not be called for an anonymous route.
     [[nodiscard]] const payments::User& caller() const { return session->user; }
-    /// Returns the value of a query parameter or body field of the request, or an empty string if
-    /// the client did not send it.
-    [[nodiscard]] std::string value(std::string_view name) const;
-    /// Returns the value of a boolean field, or nothing if the client did not send it. Fails for
-    /// any value but true and false.
-    [[nodiscard]] Outcome<std::optional<bool>> boolean(std::string_view name) const;
-    /// Returns the value of a field that must be a whole number from 1 to `max`, or nothing if the
-    /// client did not send it.
-    [[nodiscard]] Outcome<std::optional<uint64_t>> count(std::string_view name,
-                                                                   uint64_t max) const;
     /// Returns the value of a request header, or an empty string if it was not sent. `name` must be
     /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
-    [[nodiscard]] Language language() const;
-    /// Returns one of the wallet's English messages in the language of the request.
-    [[nodiscard]] std::string translate(const std::string& message) const;
+    [[nodiscard]] std::string idempotency_key() const { return header("idempotency-key"); }
+    [[nodiscard]] Language language() const { return send.viewer.language; }
     /// Returns the context for an administrator operation by the caller.
     [[nodiscard]] payments::AdminContext admin_context() const;
+
+    /// Sends the result of `read(database)` once it is no longer pending, or after `timeout_ms`.
+    /// `read` runs on another thread, so it must not refer to the request.
+    template <typename T, typename Read>
+    [[nodiscard]] Sent<T> await(Read read, uint64_t timeout_ms = PAYMENT_WAIT_MS) const {
+        await_response(timeout_ms,
+                       [read = std::move(read), viewer = send.viewer](
+                           sql::Database& current) mutable -> Outcome<net::HttpResponse> {
+                           TRY(const T value, read(current));
+                           return Output(viewer).respond(value);
+                       });
+        return {};
+    }
+
+  private:
+    void await_response(uint64_t timeout_ms,
+                        std::function<Outcome<net::HttpResponse>(sql::Database&)> read) const;
 };
 
-/// The result of an API handler: an error, an HTTP response, or no value if the handler will send
-/// the response later through `Request::respond`.
-using HandlerResult = Outcome<std::optional<net::HttpResponse>>;
+/// The minimum role that may use a route. `anonymous` routes need no login.
+enum class Access { anonymous, user, auditor, admin };
+/// Whether a route uses the header Idempotency-Key.
+enum class Key { unused, optional, required };
 
-/// One operation of the HTTP API. The table of these routes is used both to dispatch requests and
-/// to generate the OpenAPI document.
-struct Route {
-    std::string_view method;
-    std::string_view path;
-    Access access;
-    std::string_view description;  ///< The route's one-line summary in the OpenAPI document.
-    std::vector<Field> fields{};
-    std::string_view response_description;  ///< Describes a successful response.
-    HandlerResult (*handler)(Request& request);
-    /// The HTTP Content-Type of a successful response.
-    std::string_view content_type = "application/json";
-    /// True if the route takes a URL-encoded form as its request body, as chat services send. Such
-    /// a route ignores unknown fields.
-    bool accepts_form = false;
-    /// If this route is a deprecated alias, the path of the route that replaces it. Otherwise
-    /// empty.
-    std::string_view alias_of{};
-    /// False if the route grants access, so that an API token could use it to exceed its scopes.
-    bool accepts_api_tokens = true;
-    /// The scope that lets an API token use a route outside /api/admin/. Empty means none. The
-    /// scope `read` also allows every such GET route.
+struct RouteOptions {
+    std::string_view details{};  ///< What a client needs to know beyond the summary and the types.
+    Key key = Key::unused;
+    /// The scope that lets an API token use a route. Administrators' routes need the scope `admin`
+    /// instead, and the scope `read` allows every other GET.
     std::string_view scope{};
+    /// True if the route grants access, so that an API token could use it to exceed its scopes.
+    bool rejects_api_tokens = false;
     /// True if the handler waits for a node, so that it must not run on an HTTP thread.
     bool reads_ledger = false;
+    /// True if the handler uses the payment intake, whose overload rejects the request at once.
+    bool uses_intake = false;
+    /// True if pages send the request without a user's action.
+    bool is_background = false;
+    bool accepts_form = false;  ///< True if the body is a URL-encoded form, as chat services send.
+    /// The content type, if the handler returns a net::HttpResponse.
+    std::string_view content_type = "application/json";
+    /// A deprecated path that behaves exactly like this one, and the name of its operation.
+    std::pair<std::string_view, std::string_view> alias{};
 };
-/// Returns all routes of the API: the standard ones, followed by their deprecated aliases.
+
+/// One operation of the HTTP API.
+struct Route : RouteOptions {
+    std::string_view method{};
+    std::string_view path{};
+    Access access = Access::admin;
+    std::string_view name{};  ///< The operationId, which also names the field in GraphQL.
+    std::string_view summary{};
+    std::string_view alias_of{};  ///< For a deprecated alias, the path that replaces it.
+    std::vector<Field> fields{};
+    /// Parses the values and calls the handler, which has responded or will unless it fails.
+    std::function<Outcome<void>(Request& request, InputState& input)> run{};
+    /// Returns the schema of each type that a successful response can have.
+    std::vector<std::string> (*schemas)(Output& out) = nullptr;
+
+    /// Returns the scope that an API token needs. Empty if API tokens may not use the route.
+    [[nodiscard]] std::string_view required_scope() const;
+};
+
+/// How the result of a handler is sent and documented.
+template <typename T>
+struct ResponseType {
+    static void send(const Responder& to, const T& value) { to(value); }
+    static std::vector<std::string> schemas(Output& out) { return {out.schema<T>()}; }
+};
+template <typename... Types>
+struct ResponseType<Sent<Types...>> {
+    static void send(const Responder&, Sent<Types...>) {}
+    static std::vector<std::string> schemas([[maybe_unused]] Output& out) {
+        return {out.schema<Types>()...};
+    }
+};
+template <>
+struct ResponseType<net::HttpResponse> : ResponseType<Sent<>> {
+    static void send(const Responder& to, net::HttpResponse file) { to.respond(std::move(file)); }
+};
+
+/// Collects the routes of a module.
+struct Routes {
+    std::vector<Route> all{};
+
+    template <typename Handler>
+    void get(std::string_view path, Access access, std::string_view name, Handler handler,
+             std::string_view summary, const RouteOptions& options = {}) {
+        add({options, "GET", path, access, name, summary}, handler);
+    }
+    template <typename Handler>
+    void post(std::string_view path, Access access, std::string_view name, Handler handler,
+              std::string_view summary, const RouteOptions& options = {}) {
+        add({options, "POST", path, access, name, summary}, handler);
+    }
+
+  private:
+    /// `In` is one type or, for a route without fields, none.
+    template <typename Out, typename... In>
+    void add(Route route, Outcome<Out> (*handler)(Request&, const In&...)) {
+        [[maybe_unused]] InputState description{.fields = &route.fields};
+        (static_cast<void>(In{Input{&description}}), ...);
+        route.schemas = ResponseType<Out>::schemas;
+        route.run = [handler](Request& request, InputState& state) {
+            return run(handler, request, state, In{Input{&state}}...);
+        };
+        all.push_back(std::move(route));
+    }
+    template <typename Out, typename... In>
+    static Outcome<void> run(Outcome<Out> (*handler)(Request&, const In&...), Request& request,
+                             const InputState& state, const In&... input) {
+        TRY(Out out, state.error ? Outcome<Out>(Err(*state.error)) : handler(request, input...));
+        ResponseType<Out>::send(request.send, std::move(out));
+        return {};
+    }
+};
+
+/// Returns the routes of all features: the standard ones, followed by their deprecated aliases.
 [[nodiscard]] std::span<const Route> routes();
 
-// Each of these functions appends the routes of one *_handlers.cpp file to the route table.
-void add_user_routes(std::vector<Route>& out);
-void add_user_admin_routes(std::vector<Route>& out);
-void add_payment_routes(std::vector<Route>& out);
-void add_history_routes(std::vector<Route>& out);
-void add_proof_routes(std::vector<Route>& out);
-void add_audit_routes(std::vector<Route>& out);
-void add_balance_audit_routes(std::vector<Route>& out);
-void add_admin_routes(std::vector<Route>& out);
-void add_approval_routes(std::vector<Route>& out);
-void add_csv_routes(std::vector<Route>& out);
-void add_token_routes(std::vector<Route>& out);
-void add_status_routes(std::vector<Route>& out);
-void add_chat_routes(std::vector<Route>& out);
-void add_company_routes(std::vector<Route>& out);
-
-/// The query parameter that every GET route accepts, and the header after its prefix "Otento-".
-inline constexpr std::string_view LANGUAGE_PARAMETER = "language";
 /// Returns the language in which a client wants errors and exports. The default is English.
 [[nodiscard]] Language requested_language(const net::HttpRequest& http);
-
-/// The description of a field that holds an amount of coins.
-inline constexpr std::string_view AMOUNT_FIELD =
-    "The amount as a decimal string, such as \"12.50\" or \"1,234.50\"";
-/// The OpenAPI description of a response that contains a payment.
-inline constexpr std::string_view PAYMENT_RESPONSE =
-    "The payment, whose state is sending, done or failed. The request needs an Idempotency-Key "
-    "header; repeating it with the same key returns the same payment.";
-
-/// The descriptions of the cursor field and of the response of a route that lists users.
-inline constexpr std::string_view USER_CURSOR_FIELD = "The value of 'next' from the previous page";
-inline constexpr std::string_view USER_PAGE_RESPONSE =
-    "One page of matching users. If more follow, the last user has the field 'next', and the "
-    "Otento-Next and Link headers lead to the next page.";
-
-/// Returns a 200 response with this JSON body, marked as not cacheable.
-[[nodiscard]] net::HttpResponse json(std::string body);
-/// Writes a user as a JSON object.
-void write_user(jsonrpc::Writer& out, const payments::User& user);
-/// Writes a user as colleagues see them, which is without an unverified email address and, unless
-/// the operator allows it, without the ledger address.
-void write_colleague(jsonrpc::Writer& out, const Context& context, const payments::User& user);
-/// Responds with the page of users that the fields `find`, `limit` and `after` select. Only the
-/// list for administrators has disabled users and unverified addresses.
-[[nodiscard]] HandlerResult respond_with_users(Request& request, bool for_admin);
-/// Responds to an administrator operation. Reports a proposal with status 202, or waits up to five
-/// seconds for the operation's payments to finish.
-[[nodiscard]] HandlerResult respond_to_submission(Request& request,
-                                                  const payments::Submission& submission);
 
 }  // namespace otento::api

@@ -59,7 +59,7 @@ class HttpWalletServer final : public Server {
              .body_bytes_max = size_t{12} << 20,  // 8 MiB in base64.
              .connections_max = connections,
              .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
-            [this](net::HttpRequest http, net::HttpRespond respond) { handle(http, respond); });
+            [this](net::HttpRequest http, net::HttpRespond respond) { dispatch(context_, http, respond); });
         if (!started) {
             return Err(fmt::format("cannot listen on {}:{}: {}", host, port,
                                    net::to_string(started.error())));
@@ -74,30 +74,6 @@ class HttpWalletServer final : public Server {
     }
 
   private:
-    void handle(const net::HttpRequest& http, const net::HttpRespond& respond) {
-        if (requested_language(http) == Language{}) {
-            admit(http, respond);
-            return;
-        }
-        admit(http, [respond](net::HttpResponse response) {
-            if (response.content_type == "application/json") {
-                response.body = translation::japanese_response(response.body);
-            }
-            respond(std::move(response));
-        });
-    }
-
-    void admit(const net::HttpRequest& http, const net::HttpRespond& respond) {
-        if (http.method == "POST" &&
-            (http.target == "/api/payments" || http.target == "/api/bonuses")) {
-            if (const auto capacity = context_.intake.check_capacity(); !capacity) {
-                respond(error_response(capacity.error()));
-                return;
-            }
-        }
-        dispatch(context_, http, respond);
-    }
-
     Context context_;
     std::optional<EngineConnections> engine_connections_;
     std::unique_ptr<net::HttpServer> server_;

@@ -24,6 +24,11 @@ inline constexpr ErrorCode IDEMPOTENCY_KEY_REQUIRED{
 inline constexpr ErrorCode INSUFFICIENT_FUNDS{
     "INSUFFICIENT_FUNDS", "The amount exceeds the payer's balance minus their pending transfers.",
     "Pay a smaller amount or wait for incoming coins."};
+inline constexpr ErrorCode ALLOWANCE_EXCEEDED{
+    "ALLOWANCE_EXCEEDED",
+    "The bonuses together exceed the giver's allowance minus their pending bonuses. None was "
+    "given.",
+    "Give a smaller amount, choose fewer recipients, or wait until the allowance renews."};
 inline constexpr ErrorCode SELF_PAYMENT{"SELF_PAYMENT",
                                         "The recipient of a payment or bonus is the sender.",
                                         "Choose another recipient."};

@@ -1,6 +1,7 @@
 // Pages of rows that are sorted by their creation time and ID.
 #pragma once
 
+#include <wallet/payments/page.hpp>
 #include <wallet/shop/services.hpp>
 
 #include <algorithm>
@@ -24,21 +25,13 @@ struct PageQuery {
     size_t limit = 20;
 };
 
-template <typename Item>
-struct Page {
-    std::vector<Item> items{};
-    std::string next{};  ///< The cursor for the next page, or empty if this is the last one.
-};
+using payments::Page;
 
 /// Returns the first `limit` items as a page. An item has the member `position`.
 template <typename Item>
 [[nodiscard]] Page<Item> page_of(std::vector<Item> items, size_t limit) {
-    if (items.size() <= limit) {
-        return {.items = std::move(items)};
-    }
-    items.resize(limit);
-    std::string next = items.back().position.cursor();
-    return {.items = std::move(items), .next = std::move(next)};
+    return payments::page_of(std::move(items), limit,
+                             [](const Item& item) { return item.position.cursor(); });
 }
 
 /// Sorts the results of several queries into one list, newest first.

@@ -5,11 +5,6 @@
 
 namespace otento::social {
 
-inline constexpr ErrorCode ALLOWANCE_EXCEEDED{
-    "ALLOWANCE_EXCEEDED",
-    "The bonuses together exceed the giver's allowance minus their pending bonuses. None was "
-    "given.",
-    "Give a smaller amount, choose fewer recipients, or wait until the allowance renews."};
 inline constexpr ErrorCode POST_NOT_FOUND{
     "POST_NOT_FOUND", "No post has this ID, or an administrator has hidden the post.",
     "Use the ID of a post from /api/posts, or the transaction hash of one of its bonuses."};

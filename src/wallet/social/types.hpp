@@ -2,22 +2,18 @@
 #pragma once
 
 #include <common/base/uint256.hpp>
+#include <wallet/payments/page.hpp>
 #include <wallet/payments/users.hpp>
 
 namespace otento::social {
 
+using payments::Page;
 using payments::User;
 
 /// Selects a page of a list.
 struct PageRequest {
     std::string after{};  ///< The value of Page::next from the previous page, or empty.
     size_t limit = 20;
-};
-
-template <typename Item>
-struct Page {
-    std::vector<Item> items{};
-    std::string next{};  ///< The cursor of the next page, or empty if this is the last one.
 };
 
 }  // namespace otento::social

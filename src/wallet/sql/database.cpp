@@ -10,6 +10,14 @@ DbResult<std::vector<ExecutionResults>> Database::run_together(std::vector<State
     return out;
 }
 
+DbResult<void> Database::check_allowed(std::string_view statement) const {
+    const size_t start = std::min(statement.find_first_not_of(" \n"), statement.size());
+    if (allows_writes_ || statement.substr(start).starts_with("SELECT")) {
+        return {};
+    }
+    return Err(Failure{msg::database_error({.cause = "a request that only reads tried to write"})});
+}
+
 DbResult<void> Database::begin() {
     // SQLite's IMMEDIATE takes the write lock at the start, so a transaction that has already read
     // cannot fail later when it first writes.

@@ -1,7 +1,7 @@
 // A common interface to SQLite and PostgreSQL, for statements that both accept.
 #pragma once
 
-#include <common/base/result.hpp>
+#include <wallet/messages/error.hpp>
 #include <wallet/sql/row.hpp>
 
 #include <cstdint>
@@ -27,10 +27,13 @@ struct Statement {
 
 /// An error reported by the database.
 struct Failure {
-    std::string text{};  ///< The database's error message.
+    Message text{};
     /// True if the SQL statement failed because it would duplicate a unique key or an existing
     /// table.
     bool already_exists = false;
+
+    /// The conversion is implicit, so that TRY can propagate a failure.
+    operator Error() const { return {DATABASE_ERROR, text}; }
 };
 
 template <typename T>
@@ -83,13 +86,22 @@ class Database {
     /// Returns true between begin() and the matching commit() or roll_back().
     [[nodiscard]] bool in_transaction() const noexcept { return depth_ != 0; }
 
+    /// Makes every transaction and every statement that writes fail, or allows them again.
+    void allow_writes(bool allowed) noexcept { allows_writes_ = allowed; }
+    [[nodiscard]] bool allows_writes() const noexcept { return allows_writes_; }
+
     /// Returns the SELECT statement `query`, changed so that it locks the rows that it returns
     /// until the transaction ends. A SQLite transaction has already locked the whole database.
     [[nodiscard]] std::string locking(std::string_view query) const {
         return std::string(query) + (dialect() == Dialect::postgres ? " FOR NO KEY UPDATE" : "");
     }
 
+  protected:
+    /// Fails if `statement` writes, and allow_writes() forbids that.
+    [[nodiscard]] DbResult<void> check_allowed(std::string_view statement) const;
+
   private:
+    bool allows_writes_ = true;
     size_t depth_ = 0;
     /// True if a nested transaction could not be rolled back, so the outermost must not commit.
     bool broken_ = false;

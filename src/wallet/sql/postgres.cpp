@@ -121,6 +121,7 @@ class Postgres final : public Database {
     }
 
     DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
+        TRY_VOID(check_allowed(text));
         if (text == "BEGIN") {
             TRY_VOID(ensure_connected());
             begin_unsent_ = true;

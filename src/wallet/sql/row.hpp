@@ -3,6 +3,7 @@
 
 #include <common/base/bytes.hpp>
 #include <common/base/uint256.hpp>
+#include <wallet/messages/message.hpp>
 
 #include <memory>
 #include <string>
@@ -39,7 +40,10 @@ class Row {
     [[nodiscard]] Address address(std::string_view name = {}) const;
     /// Returns a column with a hexadecimal hash, or the zero hash for NULL.
     [[nodiscard]] Hash hash(std::string_view name = {}) const;
-    [[nodiscard]] const std::vector<Value>& values() const noexcept { return values_; }
+    /// Returns a column that holds the result of Message::stored().
+    [[nodiscard]] Message message(std::string_view name = {}) const {
+        return Message::from_stored(text(name));
+    }
 
   private:
     [[nodiscard]] const Value& at(std::string_view name) const;

@@ -278,6 +278,7 @@ class Sqlite final : public Database {
     }
 
     DbResult<std::vector<Row>> run(std::string_view text, std::vector<Value> values) override {
+        TRY_VOID(check_allowed(text));
         // After some errors, such as a full disk, SQLite rolls the transaction back by itself.
         // Later statements of that transaction must not be committed one by one.
         if (in_transaction() && !current().in_transaction()) {

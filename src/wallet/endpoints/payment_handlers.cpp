@@ -1,0 +1,106 @@
+// Handlers that create payments and bonuses, and stream changes.
+#include <wallet/endpoints/handlers.hpp>
+
+#include <wallet/payments/events.hpp>
+
+#include <charconv>
+
+namespace otento::endpoints {
+namespace {
+
+using payments::Payment;
+
+struct Subscribe : Input {
+    std::string since = optional("since", "The field 'changes' of /api/me; the stream reports "
+                                          "payment and balance changes made since then");
+    std::string feed = optional("feed", "1 to get the event 'feed' for new public bonuses");
+    std::string notifications =
+        optional("notifications", "1 to get the event 'notification' for your new notifications");
+};
+
+Outcome<api::Sent<>> get_live(Request& request, const Subscribe& in) {
+    std::string last = request.header("last-event-id");
+    last = last.empty() ? in.since : last;
+    uint64_t known = request.context.change_count;
+    std::from_chars(last.data(), last.data() + last.size(), known);
+    request.context.live.subscribe({.account = request.caller().address,
+                                    .known = known,
+                                    .feed = in.feed == "1",
+                                    .respond = request.send.respond,
+                                    .notifications = in.notifications == "1"},
+                                   payments::now_ms());
+    return api::Sent<>{};
+}
+
+struct Pay : Input {
+    std::string to = required("to", "The recipient's user ID");
+    uint256 coins = amount("amount", api::AMOUNT_FIELD);
+};
+struct Transfer : Pay {
+    std::string message = optional("message", "A private message to the recipient");
+};
+struct Bonus : Pay {
+    std::string message = required("message", "The reason for the bonus, which all users can read");
+    std::string category = optional("category", "Up to 32 bytes, such as 'teamwork'");
+};
+
+Outcome<api::Sent<Payment>> post_transfer(Request& request, const Transfer& in) {
+    TRY_VOID(request.context.intake.pay(
+        request.caller(),
+        {.users = {in.to},
+         .amount = in.coins,
+         .note = in.message,
+         .idempotency_key = request.idempotency_key()},
+        [send = request.send](const Outcome<payments::Gift>& paid) {
+            paid ? static_cast<void>(send(paid->payments[0])) : send.reject(paid.error());
+        }));
+    return api::Sent<Payment>{};
+}
+
+Outcome<api::Sent<Payment>> post_bonus(Request& request, const Bonus& in) {
+    if (in.category == payments::REACTION_CATEGORY) {
+        return fail(INVALID_REQUEST, msg::category_reserved());
+    }
+    // Clients of this route expect a failed payment if the allowance is too small.
+    Payment rejected{.kind = payments::Kind::bonus,
+                     .receiver = in.to,
+                     .amount = in.coins,
+                     .category = in.category,
+                     .note = in.message,
+                     .state = Payment::State::failed,
+                     .created_ms = payments::now_ms()};
+    TRY_VOID(request.context.intake.give_bonus(
+        {.giver = request.caller(),
+         .recipients = {in.to},
+         .amount = in.coins,
+         .category = in.category,
+         .message = in.message,
+         .idempotency_key = request.idempotency_key()},
+        [send = request.send, rejected](const Outcome<payments::Gift>& given) mutable {
+            if (given || given.error().code == ALLOWANCE_EXCEEDED) {
+                rejected.failure = given ? Message() : given.error().text;
+                send(given ? given->payments[0] : rejected);
+            } else {
+                send.reject(given.error());
+            }
+        }));
+    return api::Sent<Payment>{};
+}
+
+}  // namespace
+
+void add_payment_routes(api::Routes& routes) {
+    routes.post("/api/payments", Access::user, "pay", post_transfer, "Pay another user",
+                {.key = Key::required, .scope = "pay", .uses_intake = true});
+    routes.post("/api/bonuses", Access::user, "giveBonus", post_bonus,
+                "Give another user a bonus from your allowance",
+                {.details = "If the allowance is too small, the payment is failed and has no ID.",
+                 .key = Key::required,
+                 .scope = "bonus",
+                 .uses_intake = true});
+    routes.get("/api/live", Access::user, "live", get_live,
+               "Subscribe to changes of payments and balances, with an EventSource",
+               {.is_background = true, .content_type = "text/event-stream"});
+}
+
+}  // namespace otento::endpoints

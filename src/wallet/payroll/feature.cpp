@@ -1,0 +1,51 @@
+#include <wallet/payroll/feature.hpp>
+
+#include <wallet/coin/coin.hpp>
+#include <wallet/payments/payroll.hpp>
+#include <wallet/payments/payroll_key.hpp>
+#include <wallet/payments/payroll_queue.hpp>
+#include <wallet/payroll/handlers.hpp>
+
+namespace otento::payroll {
+namespace {
+
+Outcome<bool> run_payroll_job(api::Context& context, sql::Database& database) {
+    return payments::pay_queued_lines(database, context.signer(), context.coin,
+                                      context.settings.payroll_key_lines);
+}
+
+// The ledger decides, because a restored database may know nothing of the allowance.
+Outcome<bool> revoke_unused_mint_allowance(api::Context& context, sql::Database& database) {
+    constexpr uint64_t CHECK_INTERVAL_MS = 2'000;
+    // Other jobs wake this one far more often than it should run.
+    if (payments::now_ms() < context.mint_allowance_due_ms || context.outbox.status().behind) {
+        return false;
+    }
+    context.mint_allowance_due_ms = payments::now_ms() + CHECK_INTERVAL_MS;
+    TRY(const auto key, payments::find_idle_payroll_key(database));
+    if (!key) {
+        return false;
+    }
+    TRY(const auto unused, context.call_coin({coin::mint_allowance(*key)}));
+    if (!unused[0].is_zero()) {
+        TRY_VOID(payments::revoke_mint_allowance(database, context.signer(), context.coin));
+    }
+    return false;
+}
+
+Outcome<payments::Submission> carry_out_payroll(api::Request& request, const payments::AuditRecord& record) {
+    return payments::start_approved_payroll(request.admin_context(), record);
+}
+
+}  // namespace
+
+api::Feature feature() {
+    api::Feature out{
+        .jobs = {{.name = "payroll", .interval_ms = 100, .run = run_payroll_job},
+                 {.name = "mint allowance", .run = revoke_unused_mint_allowance}},
+        .proposal_kinds = {{.name = payments::PAYROLL_ACTION, .carry_out = carry_out_payroll}}};
+    add_payroll_routes(out.routes);
+    return out;
+}
+
+}  // namespace otento::payroll
