@@ -1,4 +1,4 @@
-# Compiles several modules as one messages unit.
+# Compiles several modules as one translation unit.
 #
 # Most of a module's compile time goes to headers and template instantiations that its neighbours repeat, so a shared unit takes
 # about half as long as its modules do one by one. OTENTO_UNITS selects a table below. Without it, each module stays alone.
@@ -13,7 +13,7 @@ set(unit_cluster raft ordering autopilot consensus p2p consistency etcd sync)
 set(unit_server datadir health runtime etcd_orderer backend lifecycle node commands)
 set(unit_fleet reconcile cluster_client haproxy cloud machine fleet_commands)
 set(unit_wallet_core messages money table sql coin custody payments identity)
-set(unit_wallet_api api social treasury shop directory notify wallet_service)
+set(unit_wallet_api api social treasury shop directory notify history payroll chat endpoints wallet_service)
 set(unit_tools tool_error archive proof attest migrate follow archiver restore recover)
 set(unit_measurements benchmarks conformance)
 

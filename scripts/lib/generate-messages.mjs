@@ -25,10 +25,12 @@ function write(name, lines) {
 }
 
 const english = read('en');
+const entries = codes.flatMap(read);
 const declarations = [];
 const definitions = [];
-for (const { id, text } of english) {
-    const names = argumentsOf(text);
+for (const { id } of english) {
+    // Languages can need different arguments, as they do for a date. The compiler rejects a call that leaves one out.
+    const names = argumentsOf(entries.filter((entry) => entry.id === id).map(({ text }) => text).join());
     const type = `${id}_arguments`;
     if (names.length > 0) declarations.push(`struct ${type} { Message ${names.join(', ')}; };`);
     declarations.push(`[[nodiscard]] Message ${id}(${names.length > 0 ? `${type} named` : ''});`);
@@ -38,10 +40,7 @@ for (const { id, text } of english) {
 
 const tables = codes.map((code, index) => {
     const rows = read(code).map(({ id, text, section }) => {
-        const known = argumentsOf(english.find((entry) => entry.id === id)?.text ?? '');
-        if (/[{}]/.test(text.replace(/\{(\w+)\*?\}/g, (slot, name) => (known.includes(name) ? '' : slot)))) {
-            throw new Error(`${code}.json: the text of ${id} has an argument that the English one lacks, or an unmatched brace`);
-        }
+        if (/[{}]/.test(text.replace(/\{\w+\*?\}/g, ''))) throw new Error(`${code}.json: the text of ${id} has an unmatched brace`);
         return `{"${id}", ${JSON.stringify(text)}, ${section === 'stored'}},`;
     });
     return `constexpr CatalogEntry ENTRIES_${index}[] = {\n${rows.join('\n')}\n};`;

@@ -90,8 +90,8 @@ Outcome<payments::User> user_for_identity(Context& context, sql::Database& datab
                                       .is_login = identity.is_login,
                                       .issued_s = identity.issued_s},
                                      context.settings.access.login);
-    if (!user && (user.error().code == LOGIN_NOT_ALLOWED ||
-                  user.error().code == EMAIL_NOT_VERIFIED)) {
+    if (!user &&
+        (user.error().code == LOGIN_NOT_ALLOWED || user.error().code == EMAIL_NOT_VERIFIED)) {
         report_rejection(context, database, RejectionReason::login_not_allowed);
     }
     return user;
@@ -163,9 +163,8 @@ Outcome<void> authorize(const Route& route, const Request& request) {
     const uint32_t rate_limit = request.context.settings.access.rate_limit;
     if (!request.context.access.rate_limiter.admit(request.caller().id, rate_limit,
                                                    SystemClock().monotonic_ns())) {
-        return reject(
-            RejectionReason::rate_limited, RATE_LIMITED,
-            msg::rate_limited({.limit = rate_limit}));
+        return reject(RejectionReason::rate_limited, RATE_LIMITED,
+                      msg::rate_limited({.limit = rate_limit}));
     }
     const Role role = request.caller().role;
     const bool role_allowed = route.access == Access::user || role == Role::admin ||
@@ -184,14 +183,11 @@ Outcome<void> authorize(const Route& route, const Request& request) {
             return {};
         }
         return reject(RejectionReason::scope_not_allowed, INSUFFICIENT_SCOPE,
-                      scope.empty()
-                          ? msg::token_route_forbidden()
-                          : msg::token_lacks_scope({.scope = scope}));
+                      scope.empty() ? msg::token_route_forbidden()
+                                    : msg::token_lacks_scope({.scope = scope}));
     }
     if (route.method != "GET" && request.header("csrf") != request.session->csrf) {
-        return reject(
-            RejectionReason::invalid_csrf_token, INVALID_CSRF_TOKEN,
-            msg::csrf_invalid());
+        return reject(RejectionReason::invalid_csrf_token, INVALID_CSRF_TOKEN, msg::csrf_invalid());
     }
     return {};
 }

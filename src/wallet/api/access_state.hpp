@@ -2,6 +2,7 @@
 #pragma once
 
 #include <wallet/api/task_pool.hpp>
+#include <wallet/payments/logins.hpp>
 #include <wallet/payments/rejections.hpp>
 #include <wallet/payments/users.hpp>
 

@@ -6,10 +6,9 @@
 
 namespace otento::api {
 
-Outcome<Balances> read_balances(Context& context, sql::Database& database,
-                                          const Address& address) {
+Outcome<Balances> read_balances(Context& context, sql::Database& database, const Address& address) {
     const payments::IndexStatus index = context.outbox.status();
-    std::string problem = index.problem;
+    Message problem = index.problem;
     if (!index.hanging) {
         const auto [words, responding] = context.with_node([&](coin::NodeClient& node) {
             auto results = node.call(
@@ -34,28 +33,20 @@ Outcome<Balances> read_balances(Context& context, sql::Database& database,
 }
 
 Outcome<bool> check_balances(Context& context, sql::Database& database) {
-    constexpr uint64_t PAGE_INTERVAL_MS = 5'000;
     constexpr size_t MISMATCHES_MAX = 100;
-    // Other jobs wake this one far more often than it should run.
-    const auto after =
-        context.balance_check.with([](BalanceCheck& check) -> std::optional<std::string> {
-            if (payments::now_ms() < check.next_ms) {
-                return std::nullopt;
-            }
-            check.next_ms = payments::now_ms() + PAGE_INTERVAL_MS;
-            return check.after;
-        });
-    if (!after || context.outbox.status().behind) {
+    if (context.outbox.status().behind) {
         return false;
     }
+    const std::string after =
+        context.balance_check.with([](const BalanceCheck& check) { return check.after; });
     TRY(const payments::Reconciliation report, context.with_node([&](coin::NodeClient& node) {
-        return payments::reconcile(database, node, context.coin, {.after = *after});
+        return payments::reconcile(database, node, context.coin, {.after = after});
     }));
     context.balance_check.with([&](BalanceCheck& check) {
         check.after = report.next;
         std::erase_if(check.mismatches, [&](const payments::Account& account) {
             const std::string address = to_hex0x(account.address);
-            return address > *after && (report.next.empty() || address <= report.next);
+            return address > after && (report.next.empty() || address <= report.next);
         });
         for (const payments::Account& account : report.accounts) {
             if (account.computed != account.on_chain && check.mismatches.size() < MISMATCHES_MAX) {

@@ -17,7 +17,7 @@ struct Balances {
 /// Returns an account's balances. Fails if a node responds with an error, or if none responds and
 /// the wallet has no index yet.
 [[nodiscard]] Outcome<Balances> read_balances(Context& context, sql::Database& database,
-                                                        const Address& address);
+                                              const Address& address);
 
 /// A background job that compares the next page of balances with the ledger, and records those
 /// that differ in Context::balance_check.

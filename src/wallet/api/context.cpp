@@ -22,6 +22,14 @@ void Context::wait_for_work(uint32_t ms) {
     static_cast<void>(wakeup_.wait_for(std::chrono::milliseconds(ms)));
 }
 
+void Context::await_job(std::string_view name) {
+    const auto finished = std::make_shared<Inbox<bool>>(1);
+    if (job_requests_.try_push({name, finished})) {
+        static_cast<void>(job_wakeup_.try_push(true));
+        static_cast<void>(finished->wait_for(std::chrono::seconds(1)));
+    }
+}
+
 void Context::defer(uint64_t timeout_ms, PollFunction poll) {
     waiters_.with([&](auto& waiters) {
         waiters.push_back(

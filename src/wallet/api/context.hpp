@@ -47,8 +47,7 @@ struct Settings {
 
 /// The progress of the background job that compares all balances with the ledger.
 struct BalanceCheck {
-    std::string after{};   ///< The last address that was compared, or empty at the start of a pass.
-    uint64_t next_ms = 0;  ///< The time at which the next page is due.
+    std::string after{};  ///< The last address that was compared, or empty at the start of a pass.
     std::vector<payments::Account> mismatches{};
 };
 
@@ -83,11 +82,21 @@ class Context {
     void notified(std::span<const Address> accounts);
 
     /// Makes the server run all background jobs (jobs.hpp) soon.
-    void wake_jobs() { static_cast<void>(job_wakeup_.try_push(true)); }
+    void wake_jobs() {
+        jobs_woken_ = true;
+        static_cast<void>(job_wakeup_.try_push(true));
+    }
+    /// Makes the server run one job now, and waits for it for up to a second. With this, a GET
+    /// leaves a write to the job and still sees its result.
+    void await_job(std::string_view name);
+    /// The job that await_job() asks for, and what the caller waits on until it is closed.
+    using JobRequest = std::pair<std::string_view, std::shared_ptr<Inbox<bool>>>;
+    [[nodiscard]] std::vector<JobRequest> take_job_requests() { return job_requests_.drain(); }
     /// Blocks the thread of the background jobs for up to `ms` milliseconds. Returns true if
     /// wake_jobs() was called.
     [[nodiscard]] bool wait_for_jobs(uint64_t ms) {
-        return !job_wakeup_.wait_for(std::chrono::milliseconds(ms)).empty();
+        static_cast<void>(job_wakeup_.wait_for(std::chrono::milliseconds(ms)));
+        return jobs_woken_.exchange(false);
     }
     /// Ends the background jobs after their current run.
     void stop_jobs() { job_wakeup_.close(); }
@@ -112,21 +121,23 @@ class Context {
         return result;
     }
 
+    /// Calls read-only functions of the coin contract at the latest block.
+    [[nodiscard]] Outcome<std::vector<uint256>> call_coin(const std::vector<Bytes>& calls) {
+        return with_code(CHAIN_UNAVAILABLE, with_node([&](coin::NodeClient& node) {
+                             return node.call(coin.contract, calls);
+                         }));
+    }
+
     const Settings settings;
     const payments::Coin coin;
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
     sql::Pool database_pool;
     AccessState access;
-    /// For each reason for rejecting an API request, the time when it was last logged. Used to
-    /// rate-limit that log.
-    Guarded<std::map<payments::RejectionReason, uint64_t>> last_rejection_ms;
     /// The first block whose events the pages have not been told about (see Subscription::known).
     std::atomic<uint64_t> change_count = 0;
     /// When a user last sent a request. Background jobs that can wait take less time afterwards.
     std::atomic<uint64_t> last_request_ms = 0;
-    /// When the payroll key's unused mint allowance is next read from the ledger.
-    std::atomic<uint64_t> mint_allowance_due_ms = 0;
     payments::Outbox outbox;
     PaymentIntake intake{*this};
     LiveStreams live;
@@ -136,6 +147,8 @@ class Context {
   private:
     /// How long a request waits for one node.
     static constexpr uint32_t NODE_TIMEOUT_MS = 5'000;
+
+    static constexpr size_t JOB_REQUESTS_MAX = 100;
 
     /// An HTTP request whose response is delayed until a condition holds or a deadline passes.
     struct Waiter {
@@ -149,6 +162,8 @@ class Context {
     Guarded<std::vector<std::unique_ptr<coin::NodeClient>>> idle_nodes_;
     Inbox<bool> wakeup_{1};
     Inbox<bool> job_wakeup_{1};
+    std::atomic<bool> jobs_woken_ = false;
+    Inbox<JobRequest> job_requests_{JOB_REQUESTS_MAX};
 };
 
 }  // namespace otento::api

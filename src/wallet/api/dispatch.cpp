@@ -16,7 +16,6 @@ namespace otento::api {
 
 namespace {
 
-
 /// The size limit for request bodies, except those of administrators, which can contain files.
 constexpr size_t USER_BODY_BYTES_MAX = size_t{64} << 10;
 

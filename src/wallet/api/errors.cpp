@@ -73,7 +73,11 @@ std::span<const ErrorStatus> error_statuses() noexcept {
 
 net::HttpResponse error_response(const Error& error, Language language) {
     jsonrpc::Writer out;
-    out.begin_object().key("error").string(error.text.in(language)).key("code").string(error.code.name);
+    out.begin_object()
+        .key("error")
+        .string(error.text.in(language))
+        .key("code")
+        .string(error.code.name);
     net::HttpResponse response = json(out.end_object().take());
     const auto all = error_statuses();
     const auto found = std::ranges::find(all, error.code, &ErrorStatus::code);

@@ -14,8 +14,8 @@ namespace otento::api {
 struct ProposalKind {
     std::string_view name;
     /// Carries out an approved proposal, as payments::ProposalHandler describes.
-    Outcome<payments::Submission> (*carry_out)(
-        Request& request, const payments::AuditRecord& record) = nullptr;
+    Outcome<payments::Submission> (*carry_out)(Request& request,
+                                               const payments::AuditRecord& record) = nullptr;
     /// Responds to the approval, also if it is repeated.
     Operation (*respond)(const Request& request,
                          const payments::Submission& submission) = respond_to_submission;
@@ -31,7 +31,7 @@ struct Feature {
                   const net::HttpRespond& respond) = nullptr;
     std::vector<ProposalKind> proposal_kinds{};
     /// Runs after the indexer has stored bonuses, before their requests get responses. May be null.
-    Outcome<void> (*after_bonuses)(Context& context, sql::Database& database) = nullptr;
+    Outcome<void> (*after_bonuses)(sql::Database& database) = nullptr;
 };
 
 /// Sets the features of this process. Call it once, before any other function of this module.

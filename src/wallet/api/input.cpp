@@ -169,8 +169,8 @@ uint256 Input::amount(Text name, Text description) const {
     return parse_amount(required(name, description));
 }
 
-std::optional<uint256> Input::optional_amount(Text name, Text description) const {
-    const std::string typed = optional(name, description);
+std::optional<uint256> Input::optional_amount(Text name, Text description, bool is_required) const {
+    const std::string typed = text(name, description, Type::text, is_required);
     return typed.empty() ? std::nullopt : std::optional(parse_amount(typed));
 }
 
@@ -214,7 +214,8 @@ std::optional<std::vector<std::string>> Input::optional_list(Text name, Text des
 
 uint64_t Input::page_size(uint64_t fallback, uint64_t max) const {
     const std::string description =
-        state->fields == nullptr ? "" : fmt::format("The size of the page; {} by default", fallback);
+        state->fields == nullptr ? ""
+                                 : fmt::format("The size of the page; {} by default", fallback);
     return number("limit", description, 1, max).value_or(fallback);
 }
 

@@ -1,5 +1,6 @@
-// Describes a request once. A request's type derives from Input and initializes each member with one
-// of its functions. That parses a request, and yields the route's fields when it runs without one:
+// Describes a request once. A request's type derives from Input and initializes each member with
+// one of its functions. That parses a request, and yields the route's fields when it runs without
+// one:
 //
 //     struct Pay : Input {
 //         std::string to = required("to", "The recipient's user ID");
@@ -63,7 +64,8 @@ struct Input {
     [[nodiscard]] std::string choice(Text name, Text description, Text choices,
                                      bool is_required = false) const;
     [[nodiscard]] uint256 amount(Text name, Text description) const;
-    [[nodiscard]] std::optional<uint256> optional_amount(Text name, Text description) const;
+    [[nodiscard]] std::optional<uint256> optional_amount(Text name, Text description,
+                                                         bool is_required = false) const;
     [[nodiscard]] std::optional<bool> flag(Text name, Text description) const;
     [[nodiscard]] std::optional<uint64_t> number(Text name, Text description, uint64_t min,
                                                  uint64_t max) const;
@@ -83,6 +85,11 @@ struct Input {
                                    bool is_required) const;
     [[nodiscard]] uint256 parse_amount(Text typed) const;
     void reject(const ErrorCode& code, Message message) const;
+};
+
+struct Paging : Input {
+    std::string after = page_cursor();
+    uint64_t limit = page_size();
 };
 
 /// The descriptions of common fields.

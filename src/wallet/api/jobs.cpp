@@ -37,13 +37,17 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
     bool woken = true;
     while (!context.jobs_stopped()) {
         uint64_t next_ms = payments::now_ms() + JOB_PAUSE_MAX_MS;
+        const auto requests = context.take_job_requests();
         for (size_t i = 0; i < jobs.size(); ++i) {
             JobState& state = states[i];
             const uint64_t began_ms = payments::now_ms();
-            if ((woken && !state.resting) || began_ms >= state.due_ms) {
+            const bool is_awaited =
+                std::ranges::count(requests, jobs[i].name, &Context::JobRequest::first) != 0;
+            if (is_awaited || (woken && !state.resting && !jobs[i].is_periodic) ||
+                began_ms >= state.due_ms) {
                 const auto more = run_job(context, jobs[i]);
                 context.wake_worker();
-                std::string error = more ? "" : more.error().text;
+                std::string error = more ? "" : more.error().text.english();
                 if (!error.empty() && error != state.error) {
                     log(fmt::format("the background job '{}' failed and will run again: {}",
                                     jobs[i].name, error));
@@ -58,6 +62,9 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
                          .error = std::move(error)};
             }
             next_ms = std::min(next_ms, state.due_ms);
+        }
+        for (const auto& [name, finished] : requests) {
+            finished->close();
         }
         woken = context.wait_for_jobs(next_ms - std::min(next_ms, payments::now_ms()));
     }

@@ -19,13 +19,12 @@ struct Job {
     Outcome<bool> (*run)(Context& context, sql::Database& database) = nullptr;
     /// True if the work can wait. While users send requests, the job then rests after each run.
     bool yields = false;
+    /// True if the job is too costly to run after each call to Context::wake_jobs().
+    bool is_periodic = false;
 };
 
 /// Returns how long a job must rest after a run that took `spent_ms` and has left more work.
 [[nodiscard]] uint64_t job_rest_ms(const Job& job, uint64_t spent_ms, bool in_use);
-
-/// Returns the background jobs of the wallet. The list is in job_list.cpp.
-[[nodiscard]] std::vector<Job> background_jobs();
 
 /// Runs `jobs` on the calling thread until Context::stop_jobs() is called. Calls `log` when a job's
 /// error first occurs or changes.

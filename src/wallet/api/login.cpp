@@ -22,12 +22,11 @@ net::HttpResponse redirect(std::string to) {
             .headers = {{"Location", std::move(to)}, {"Cache-Control", "no-store"}}};
 }
 
-/// Returns a page with a message in both languages, because the user's language is not known yet.
-net::HttpResponse plain_text(unsigned status, const std::string& text) {
-    const std::string japanese = translation::to_japanese(text);
+/// Returns a page with a message in all languages, because the user's language is not known yet.
+net::HttpResponse plain_text(unsigned status, const Message& text) {
     return {.status = status,
             .content_type = "text/plain; charset=utf-8",
-            .body = text + "\n" + (japanese == text ? "" : "\n" + japanese + "\n"),
+            .body = text.in_all_languages("\n\n") + "\n",
             .headers = {{"Cache-Control", "no-store"}, {"X-Content-Type-Options", "nosniff"}}};
 }
 
@@ -49,9 +48,7 @@ net::HttpResponse begin_login(Context& context) {
     const std::string state = payments::new_id();
     const auto url = context.settings.provider->login_url(state, login_secret(context, state));
     if (!url) {
-        return plain_text(
-            503,
-            msg::provider_unusable_page({.cause = url.error()}));
+        return plain_text(503, msg::provider_unusable_page({.cause = url.error()}));
     }
     net::HttpResponse out = redirect(*url);
     out.headers.emplace_back("Set-Cookie", fmt::format("{}={}; Max-Age=600{}", LOGIN_COOKIE, state,
@@ -61,25 +58,24 @@ net::HttpResponse begin_login(Context& context) {
 
 /// Starts a session for an authenticated user and redirects to the home page.
 Outcome<net::HttpResponse> start_session(Context& context, sql::Database& database,
-                                                   const identity::Identity& identity) {
+                                         const identity::Identity& identity) {
     TRY(const payments::User user, user_for_identity(context, database, identity));
     if (!user.active) {
         report_rejection(context, database, payments::RejectionReason::disabled_user_login,
                          user.id);
         TRY(const auto conflict, payments::find_conflict(database, user.id));
-        return plain_text(403, conflict
-                                   ? msg::login_conflict_page()
-                                   : msg::account_disabled_page());
+        return plain_text(403,
+                          conflict ? msg::login_conflict_page() : msg::account_disabled_page());
     }
     TRY(const std::string token, payments::begin_session(database, user));
     net::HttpResponse out = redirect("/");
-    set_session_cookie(out, token, uses_https(context));
+    out.headers.emplace_back("Set-Cookie", session_cookie(token, uses_https(context)));
     return out;
 }
 
 /// Logs a rejected login and returns the response for it.
 net::HttpResponse reject_login(Context& context, payments::RejectionReason reason,
-                               const std::string& text) {
+                               const Message& text) {
     if (const auto lease = context.database_pool.acquire()) {
         report_rejection(context, **lease, reason);
     }
@@ -94,8 +90,8 @@ net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     }
     const std::string code = query_value(http.target, "code");
     if (code.empty()) {
-        return plain_text(
-            403, msg::login_denied_page({.cause = query_value(http.target, "error")}));
+        return plain_text(403,
+                          msg::login_denied_page({.cause = query_value(http.target, "error")}));
     }
     const auto identity = context.settings.provider->redeem(code, login_secret(context, state));
     if (!identity) {
@@ -109,7 +105,8 @@ net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     }
     auto out = start_session(context, **lease, *identity);
     if (!out) {
-        return plain_text(error_response(out.error()).status, msg::login_failed_page({.cause = out.error().text}));
+        return plain_text(error_response(out.error()).status,
+                          msg::login_failed_page({.cause = out.error().text}));
     }
     out->headers.emplace_back("Set-Cookie", fmt::format("{}=; Max-Age=0{}", LOGIN_COOKIE,
                                                         cookie_attributes(uses_https(context))));
@@ -159,10 +156,9 @@ std::string cookie_value(std::string_view cookies, std::string_view name) {
     return {};
 }
 
-void set_session_cookie(net::HttpResponse& response, std::string_view token, bool https_only) {
-    response.headers.emplace_back("Set-Cookie", fmt::format("{}={}{}{}", SESSION_COOKIE, token,
-                                                            token.empty() ? "; Max-Age=0" : "",
-                                                            cookie_attributes(https_only)));
+std::string session_cookie(std::string_view token, bool https_only) {
+    return fmt::format("{}={}{}{}", SESSION_COOKIE, token, token.empty() ? "; Max-Age=0" : "",
+                       cookie_attributes(https_only));
 }
 
 bool handle_login_route(Context& context, const net::HttpRequest& http,
@@ -181,8 +177,7 @@ bool handle_login_route(Context& context, const net::HttpRequest& http,
             respond(begins ? begin_login(context) : finish_login(context, http));
         });
     if (!queued) {
-        respond(error_response(
-            {RATE_LIMITED, msg::too_many_logins()}));
+        respond(error_response({RATE_LIMITED, msg::too_many_logins()}));
     }
     return true;
 }

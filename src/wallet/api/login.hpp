@@ -17,9 +17,9 @@ inline constexpr std::string_view SESSION_COOKIE = "otento_session";
 /// requests, or if no provider is configured.
 [[nodiscard]] bool handle_login_route(Context& context, const net::HttpRequest& http,
                                       const net::HttpRespond& respond);
-/// Adds the session cookie to a response. An empty `token` deletes the cookie, and `https_only`
-/// marks it as Secure.
-void set_session_cookie(net::HttpResponse& response, std::string_view token, bool https_only);
+/// Returns the value of the header Set-Cookie for a session. An empty `token` deletes the cookie,
+/// and `https_only` marks it as Secure.
+[[nodiscard]] std::string session_cookie(std::string_view token, bool https_only);
 
 /// Decodes percent escapes and plus signs in a query or form value (WHATWG URL, 5.1).
 [[nodiscard]] std::string url_decode(std::string_view text);

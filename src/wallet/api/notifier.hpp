@@ -23,8 +23,7 @@ class Notifier {
     /// exactly one. May wait for the chat service.
     [[nodiscard]] virtual Outcome<std::optional<payments::User>> match_chat_user(
         sql::Database& database, const std::string& chat_account) = 0;
-    [[nodiscard]] virtual Outcome<DeliveryCounts> count_deliveries(
-        sql::Database& database) = 0;
+    [[nodiscard]] virtual Outcome<DeliveryCounts> count_deliveries(sql::Database& database) = 0;
     /// Ends the threads that use the server's Context.
     virtual void stop() = 0;
 };

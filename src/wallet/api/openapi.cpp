@@ -16,13 +16,15 @@ constexpr std::string_view ACCESS_TEXT[] = {"Requires no login.", "Requires a lo
                                             "Requires the auditor or admin role.",
                                             "Requires the admin role."};
 
-constexpr std::string_view INFO = R"({"title":"Otento wallet","version":"1","description":)"
+constexpr std::string_view INFO =
+    R"({"title":"Otento wallet","version":"1","description":)"
     R"("Amounts are decimal strings, and times are Unix milliseconds. A request field whose value is )"
     R"(null counts as absent, and a number or boolean may also be sent as a string. A request body may )"
     R"(have 64 KiB, or more below /api/admin/. A user who exceeds the rate limit, by default 1000 )"
     R"(requests per second, gets status 429 with a Retry-After header. The header Otento-Language )"
     R"(selects the language of messages and exports."})";
-constexpr std::string_view SECURITY_SCHEMES = R"({"token":{"type":"http","scheme":"bearer",)"
+constexpr std::string_view SECURITY_SCHEMES =
+    R"({"token":{"type":"http","scheme":"bearer",)"
     R"("description":"An API token, or a token of the identity provider"}})";
 constexpr std::string_view ERROR_RESPONSE =
     R"({"description":"An error","content":{"application/json":)"
@@ -90,10 +92,10 @@ void write_responses(Writer& out, const Route& route, Schemas& schemas) {
     const Viewer nobody;
     Output described(nobody, schemas);
     const std::vector<std::string> types = route.schemas(described);
-    const std::string schema = types.empty()       ? R"({"type":"string"})"
-                               : types.size() == 1 ? types[0]
-                                                   : fmt::format(R"({{"anyOf":[{}]}})",
-                                                                 fmt::join(types, ","));
+    const std::string schema = types.empty() ? R"({"type":"string"})"
+                               : types.size() == 1
+                                   ? types[0]
+                                   : fmt::format(R"({{"anyOf":[{}]}})", fmt::join(types, ","));
     const auto write = [&](std::string_view status, std::string_view description) {
         out.key(status).begin_object().key("description").string(description);
         out.key("content").begin_object().key(route.content_type).begin_object();

@@ -1,5 +1,5 @@
-// Describes a response once. A type's function `describe(Output&, const T&)` writes a value as JSON,
-// and the same function yields the type's JSON Schema when it runs on a default value.
+// Describes a response once. A type's function `describe(Output&, const T&)` writes a value as
+// JSON, and the same function yields the type's JSON Schema when it runs on a default value.
 #pragma once
 
 #include <common/base/uint256.hpp>

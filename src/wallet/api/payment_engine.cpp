@@ -1,6 +1,6 @@
 #include <wallet/api/payment_engine.hpp>
 
-#include <wallet/api/jobs.hpp>
+#include <wallet/api/features.hpp>
 #include <wallet/payments/sender.hpp>
 
 #include <fmt/format.h>
@@ -24,8 +24,11 @@ class PaymentEngine {
         const std::jthread sender([&] { run_sender(*connections.sender); });
         const std::jthread intake([&] { run_intake(); });
         const std::jthread jobs([&] {
-            run_jobs(context_, background_jobs(),
-                     [&](std::string_view line) { queue_log(std::string(line)); });
+            std::vector<Job> all;
+            for (const Feature& feature : features()) {
+                all.insert(all.end(), feature.jobs.begin(), feature.jobs.end());
+            }
+            run_jobs(context_, all, [&](std::string_view line) { queue_log(std::string(line)); });
         });
         run_responses(*connections.responses, stop_requested, log);
         stopping_ = true;
@@ -51,8 +54,11 @@ class PaymentEngine {
         std::string last_error;
         while (!stopping_) {
             const auto changes = indexer.step();
-            report("reading the ledger", changes ? "" : changes.error().text, last_error);
+            report("reading the ledger", changes ? "" : changes.error().text.english(), last_error);
             if (changes) {
+                if (changes->bonus) {
+                    follow_bonuses(database);
+                }
                 context_.change_count = changes->next_block;
                 context_.intake.confirm(*changes);
                 context_.live.publish(*changes, payments::now_ms());
@@ -72,6 +78,13 @@ class PaymentEngine {
         indexer_started_.notify_all();
     }
 
+    void follow_bonuses(sql::Database& database) {
+        for (const Feature& feature : features()) {
+            // The feature's background job repeats the work after an error, and logs that.
+            static_cast<void>(feature.after_bonuses != nullptr && feature.after_bonuses(database));
+        }
+    }
+
     void run_sender(sql::Database& database) {
         coin::NodeClient node(context_.settings.nodes);
         payments::Sender sender({database, node, context_.signer(), context_.coin},
@@ -79,7 +92,7 @@ class PaymentEngine {
         std::string last_error;
         while (!stopping_) {
             const auto finished = sender.step();
-            report("sending payments", finished ? "" : finished.error().text, last_error);
+            report("sending payments", finished ? "" : finished.error().text.english(), last_error);
             if (finished && !finished->empty()) {
                 context_.intake.mark_changed(*finished);
                 notify_changed();
@@ -148,7 +161,7 @@ void run_payment_engine(Context& context, const EngineConnections& connections,
     // Everything that the indexer writes can be read from the ledger again.
     const auto set_durable = [&](bool durable) {
         if (const auto set = connections.indexer->set_durable(durable); !set) {
-            log(set.error().text);
+            log(set.error().text.english());
         }
     };
     set_durable(false);

@@ -98,9 +98,9 @@ TEST(PaymentIntake, rejects_an_overload_at_once_with_retry_after) {
     Context context({}, {});
     context.intake.use_queue();
     for (size_t i = 0; i < PAYMENT_REQUESTS_MAX; ++i) {
-        ASSERT_TRUE(context.intake.submit({}));
+        ASSERT_TRUE(context.intake.pay({}, {}, {}));
     }
-    const auto excess = context.intake.submit({});
+    const auto excess = context.intake.give_bonus({}, {});
     ASSERT_FALSE(excess);
     const net::HttpResponse response = error_response(excess.error());
     EXPECT_EQ(response.status, 503u);

@@ -27,36 +27,32 @@ constexpr uint64_t INTAKE_IDLE_MS = 100;
 constexpr uint64_t PAYMENT_POLL_MS = 250;
 constexpr uint64_t FIRST_POLL_MS = 2'000;
 
+using payments::Kind;
+using payments::Payment;
+using payments::UserOrder;
+
+/// Returns one contract call for each caller who has an order of this kind, and the position of
+/// each such caller's call.
+std::pair<std::vector<Bytes>, std::unordered_map<Address, size_t>> calls_for(
+    std::span<const UserOrder> orders, Kind kind, Bytes (*call)(const Address&)) {
+    std::vector<Bytes> calls;
+    std::unordered_map<Address, size_t> positions;
+    for (const UserOrder& order : orders) {
+        if (order.request->kind == kind &&
+            positions.emplace(order.caller->address, calls.size()).second) {
+            calls.push_back(call(order.caller->address));
+        }
+    }
+    return {std::move(calls), std::move(positions)};
+}
+
 }  // namespace
 
-std::string waiting_reason(const payments::IndexStatus& index) {
+Message waiting_reason(const payments::IndexStatus& index) {
     if (!index.problem.empty()) {
         return msg::retry_ledger({.cause = index.problem});
     }
-    return index.behind ? msg::catching_up()
-                        : msg::not_in_block();
-}
-
-net::HttpResponse payment_response(const Context& context, const payments::Payment& payment) {
-    const bool pending = payment.state == payments::Payment::State::sending;
-    jsonrpc::Writer out;
-    out.begin_object();
-    out.key("id").string(payment.id);
-    out.key("kind").string(to_string(payment.kind));
-    out.key("to").string(payment.receiver);
-    out.key("amount").string(money::format_amount(payment.amount, context.coin.decimals));
-    out.key("category").string(payment.category);
-    out.key("message").string(payment.note);
-    out.key("state").string(to_string(payment.state));
-    out.key("failure").string(pending && payment.failure.empty()
-                                  ? waiting_reason(context.outbox.status())
-                                  : payment.failure);
-    out.key("transaction").data(payment.transaction);
-    out.key("block").number(payment.block);
-    out.key("atMs").number(payment.created_ms);
-    net::HttpResponse response = json(out.end_object().take());
-    response.status = pending ? 202 : 200;
-    return response;
+    return index.behind ? msg::catching_up() : msg::not_in_block();
 }
 
 Outcome<void> PaymentIntake::check_capacity() {
@@ -67,23 +63,42 @@ Outcome<void> PaymentIntake::check_capacity() {
     return fail(WALLET_OVERLOADED, msg::overloaded());
 }
 
-Outcome<void> PaymentIntake::submit(IncomingPayment incoming) {
+Outcome<void> PaymentIntake::pay(payments::User payer, payments::PaymentRequest transfer,
+                                 Done done) {
+    ASSERT(transfer.kind == Kind::transfer);
+    return submit(
+        {.caller = std::move(payer), .request = std::move(transfer), .done = std::move(done)});
+}
+
+Outcome<void> PaymentIntake::give_bonus(Bonus bonus, Done done, uint64_t wait_ms) {
+    return submit({.caller = std::move(bonus.giver),
+                   .request = {.kind = Kind::bonus,
+                               .users = std::move(bonus.recipients),
+                               .amount = bonus.amount,
+                               .category = std::move(bonus.category),
+                               .note = std::move(bonus.message),
+                               .idempotency_key = std::move(bonus.idempotency_key)},
+                   .post = std::move(bonus.post),
+                   .done = std::move(done),
+                   .wait_ms = wait_ms});
+}
+
+Outcome<void> PaymentIntake::submit(Incoming incoming) {
     TRY_VOID(check_capacity());
     ++in_progress_;
     if (queued_) {
         queue_.push_always(std::move(incoming));
     } else {
-        store({&incoming, 1});
+        store_all({&incoming, 1});
     }
     return {};
 }
 
 void PaymentIntake::store_queued() {
-    const std::vector<IncomingPayment> all =
-        queue_.wait_for(std::chrono::milliseconds(INTAKE_IDLE_MS));
+    const std::vector<Incoming> all = queue_.wait_for(std::chrono::milliseconds(INTAKE_IDLE_MS));
     const uint64_t began_ms = payments::now_ms();
     for (size_t first = 0; first < all.size(); first += INTAKE_BATCH_MAX) {
-        store(std::span(all).subspan(first, std::min(all.size() - first, INTAKE_BATCH_MAX)));
+        store_all(std::span(all).subspan(first, std::min(all.size() - first, INTAKE_BATCH_MAX)));
     }
     const bool during_bulk = context_.outbox.is_sending_bulk();
     const uint64_t interval_ms = during_bulk                ? BULK_INTERVAL_MS
@@ -95,96 +110,108 @@ void PaymentIntake::store_queued() {
     }
 }
 
-void PaymentIntake::finish(const net::HttpRespond& respond, net::HttpResponse response) {
+void PaymentIntake::finish(const Done& done, const Outcome<payments::Accepted>& result) {
     --in_progress_;
-    respond(std::move(response));
+    done(result);
 }
 
-std::vector<payments::PaymentOrder> PaymentIntake::orders_for(
-    std::span<const IncomingPayment> batch) {
-    std::unordered_map<Address, size_t> payers;
-    std::vector<Bytes> calls;
-    for (const IncomingPayment& one : batch) {
-        if (one.request.kind == payments::Kind::transfer &&
-            payers.emplace(one.caller.address, calls.size()).second) {
-            calls.push_back(coin::balance_of(one.caller.address));
+void PaymentIntake::finish_or_wait(Waiter waiter, uint64_t now_ms) {
+    const std::vector<Payment>& all = waiter.accepted.payments;
+    const auto pending = std::ranges::find(all, Payment::State::sending, &Payment::state);
+    if (pending == all.end() || now_ms >= waiter.deadline_ms) {
+        finish(waiter.done, std::move(waiter.accepted));
+        return;
+    }
+    const Hash transaction = pending->transaction;
+    waiters_.with([&](auto& waiters) { waiters.emplace(transaction, std::move(waiter)); });
+}
+
+void PaymentIntake::add_balances(std::span<UserOrder> orders, const payments::IndexStatus& index) {
+    const auto [calls, positions] = calls_for(orders, Kind::transfer, coin::balance_of);
+    const auto balances =
+        index.hanging ? fail(CHAIN_UNAVAILABLE, index.problem) : context_.call_coin(calls);
+    for (UserOrder& order : orders) {
+        if (order.request->kind == Kind::transfer && balances) {
+            order.balance = (*balances)[positions.at(order.caller->address)];
+        } else if (order.request->kind == Kind::transfer) {
+            order.unavailable = balances.error();
         }
     }
+}
+
+// At the index's last block, each bonus that the allowance does not reflect is pending or in a
+// later block. At the latest block, one that is not confirmed yet can count twice, but none is
+// missed.
+void PaymentIntake::add_allowances(std::span<UserOrder> orders, const payments::IndexStatus& index,
+                                   Source source) {
+    const auto [calls, positions] = calls_for(orders, Kind::bonus, coin::bonus_allowance);
+    if (calls.empty()) {
+        return;
+    }
+    const uint64_t block = std::max(index.indexed, context_.coin.first_block);
+    const auto amounts =
+        index.hanging
+            ? Err(index.problem)
+            : context_.with_node([&, &calls = calls](coin::NodeClient& node) {
+                  auto out =
+                      node.call(context_.coin.contract, calls,
+                                source == Source::index ? std::optional(block) : std::nullopt);
+                  // A node may lack the state of that block.
+                  return out || !node.responding() ? out : node.call(context_.coin.contract, calls);
+              });
+    for (UserOrder& order : orders) {
+        if (order.request->kind == Kind::bonus && amounts) {
+            order.allowance = {(*amounts)[positions.at(order.caller->address)], block};
+        } else if (order.request->users.size() > 1) {
+            // The contract could accept only some of the bonuses.
+            order.unavailable.emplace(CHAIN_UNAVAILABLE, amounts.error());
+        }
+    }
+}
+
+void PaymentIntake::store_all(std::span<const Incoming> batch) {
+    if (const auto rest = store(batch, Source::index); !rest.empty()) {
+        store(rest, Source::latest_block);
+    }
+}
+
+std::vector<PaymentIntake::Incoming> PaymentIntake::store(std::span<const Incoming> batch,
+                                                          Source source) {
     const payments::IndexStatus index = context_.outbox.status();
-    const auto balances = context_.with_node(
-        [&](coin::NodeClient& node) -> Result<std::vector<uint256>, std::string> {
-            if (index.hanging) {
-                return Err(std::string(index.problem));
-            }
-            return node.call(context_.coin.contract, calls);
-        });
     // A server that has not read the ledger yet does not know how far behind it is.
     const bool catching_up =
         index.recovering && (index.blocks_behind() != 0 || (queued_ && index.head == 0));
-    std::vector<payments::PaymentOrder> out;
-    for (const IncomingPayment& one : batch) {
-        payments::PaymentOrder order{
-            .caller = &one.caller, .request = &one.request, .catching_up = catching_up};
-        if (one.request.kind == payments::Kind::transfer && balances) {
-            order.balance = (*balances)[payers[one.caller.address]];
-        } else if (one.request.kind == payments::Kind::transfer) {
-            order.unavailable.emplace(CHAIN_UNAVAILABLE, balances.error());
-        }
-        out.push_back(std::move(order));
+    std::vector<UserOrder> orders;
+    for (const Incoming& one : batch) {
+        orders.push_back(
+            {{.caller = &one.caller, .request = &one.request, .catching_up = catching_up},
+             one.post ? &*one.post : nullptr});
     }
-    return out;
-}
-
-void PaymentIntake::store(std::span<const IncomingPayment> batch) {
-    if (context_.outbox.status().behind) {
-        store_orders(batch, orders_for(batch));
-        return;
+    if (index.behind || source == Source::latest_block) {
+        add_balances(orders, index);
     }
-    std::vector<payments::PaymentOrder> orders;
-    for (const IncomingPayment& one : batch) {
-        orders.push_back({.caller = &one.caller, .request = &one.request});
-    }
-    if (const auto rest = store_orders(batch, orders); !rest.empty()) {
-        store_orders(rest, orders_for(rest));
-    }
-}
-
-std::vector<IncomingPayment> PaymentIntake::store_orders(
-    std::span<const IncomingPayment> batch, const std::vector<payments::PaymentOrder>& orders) {
-    std::vector<IncomingPayment> unfunded;
-    auto results =
-        [&]() -> Outcome<std::vector<Outcome<payments::CreatedPayment>>> {
+    add_allowances(orders, index, source);
+    auto results = [&]() -> Outcome<std::vector<Outcome<payments::Accepted>>> {
         TRY(const auto lease, context_.database_pool.acquire());
-        return payments::create_payments(*lease, context_.signer(), context_.coin, orders);
+        return payments::accept_orders(*lease, context_.signer(), context_.coin, orders);
     }();
+    std::vector<Incoming> unfunded;
     payments::SenderWork work;
     const uint64_t now = payments::now_ms();
     for (size_t i = 0; i < batch.size(); ++i) {
-        if (results && !(*results)[i] && !orders[i].balance &&
-            (*results)[i].error().code == INSUFFICIENT_FUNDS) {
+        Outcome<payments::Accepted> result =
+            results ? std::move((*results)[i]) : Err(results.error());
+        if (result) {
+            const uint64_t next_poll_ms = result->fresh.empty() ? now : now + FIRST_POLL_MS;
+            std::ranges::move(std::exchange(result->fresh, {}), std::back_inserter(work.fresh));
+            finish_or_wait(
+                {*std::move(result), batch[i].done, now + batch[i].wait_ms, next_poll_ms}, now);
+        } else if (source == Source::index && !orders[i].balance &&
+                   (result.error().code == INSUFFICIENT_FUNDS ||
+                    result.error().code == ALLOWANCE_EXCEEDED)) {
             unfunded.push_back(batch[i]);
-            continue;
-        }
-        if (!results || !(*results)[i]) {
-            finish(batch[i].respond,
-                   error_response(results ? (*results)[i].error() : results.error()));
-            continue;
-        }
-        auto& [payment, raw] = *(*results)[i];
-        if (payment.state != payments::Payment::State::sending) {
-            finish(batch[i].respond, payment_response(context_, payment));
-            continue;
-        }
-        Waiter waiter{.payment = payment,
-                      .respond = batch[i].respond,
-                      .deadline_ms = now + PAYMENT_WAIT_MS,
-                      .next_poll_ms = raw.empty() ? now : now + FIRST_POLL_MS};
-        waiters_.with([&](auto& waiters) { waiters.emplace(waiter.payment.transaction, waiter); });
-        if (!raw.empty()) {
-            work.fresh.push_back({.id = payment.id,
-                                  .raw = std::move(raw),
-                                  .transaction = payment.transaction,
-                                  .signer = payment.user});
+        } else {
+            finish(batch[i].done, result);
         }
     }
     if (!work.fresh.empty()) {
@@ -199,14 +226,19 @@ void PaymentIntake::confirm(const payments::LedgerChanges& changes) {
         for (const auto& [transaction, block] : changes.confirmed) {
             while (auto node = waiters.extract(transaction)) {
                 ready.push_back(std::move(node.mapped()));
-                ready.back().payment.block = block;
             }
         }
     });
     for (Waiter& waiter : ready) {
-        waiter.payment.state = payments::Payment::State::done;
-        waiter.payment.failure.clear();
-        finish(waiter.respond, payment_response(context_, waiter.payment));
+        for (Payment& payment : waiter.accepted.payments) {
+            if (const auto found = changes.confirmed.find(payment.transaction);
+                found != changes.confirmed.end()) {
+                payment.state = Payment::State::done;
+                payment.block = found->second;
+                payment.failure = {};
+            }
+        }
+        finish_or_wait(std::move(waiter), 0);
     }
 }
 
@@ -230,24 +262,18 @@ void PaymentIntake::poll(sql::Database& database) {
             }
         }
     });
-    Outcome<std::optional<payments::Payment>> current =
-        std::optional<payments::Payment>{};
+    // After a database error, the other requests do not wait for the database in turn.
+    bool is_readable = true;
     for (Waiter& waiter : due) {
-        // After a database error, the other requests do not wait for the database in turn.
-        if (current) {
-            current = payments::find_payment(database, waiter.payment.id);
+        for (Payment& payment : waiter.accepted.payments) {
+            if (is_readable && payment.state == Payment::State::sending) {
+                const auto current = payments::find_payment(database, payment.id);
+                is_readable = current.has_value();
+                payment = current && *current ? **current : payment;
+            }
         }
-        if (current && *current) {
-            waiter.payment = **current;
-        }
-        if (waiter.payment.state != payments::Payment::State::sending ||
-            now >= waiter.deadline_ms) {
-            finish(waiter.respond, payment_response(context_, waiter.payment));
-        } else {
-            waiter.next_poll_ms = now + PAYMENT_POLL_MS;
-            waiters_.with(
-                [&](auto& waiters) { waiters.emplace(waiter.payment.transaction, waiter); });
-        }
+        waiter.next_poll_ms = now + PAYMENT_POLL_MS;
+        finish_or_wait(std::move(waiter), now);
     }
 }
 

@@ -5,6 +5,7 @@
 
 #include <common/base/inbox.hpp>
 #include <common/net/http.hpp>
+#include <wallet/payments/bonuses.hpp>
 #include <wallet/payments/indexer.hpp>
 
 #include <atomic>
@@ -19,32 +20,41 @@ inline constexpr uint64_t PAYMENT_WAIT_MS = 5'000;
 /// The most payment requests that one wallet instance has in progress. It rejects further ones.
 inline constexpr size_t PAYMENT_REQUESTS_MAX = 1'000;
 
-/// A user's request for a transfer or bonus.
-struct IncomingPayment {
-    payments::User caller{};
-    payments::PaymentRequest request{};
-    net::HttpRespond respond{};
+/// A bonus of the same amount for each recipient, from the page, the API or chat.
+struct Bonus {
+    payments::User giver{};
+    std::vector<std::string> recipients{};
+    uint256 amount{};
+    std::string category{};
+    std::string message{};
+    std::string idempotency_key{};
+    std::optional<payments::PostTerms> post{};  ///< Required for several recipients.
 };
 
-/// Returns the response that describes a payment: status 202 while it is pending, and 200 after.
-[[nodiscard]] net::HttpResponse payment_response(const Context& context,
-                                                 const payments::Payment& payment);
 /// Returns why pending payments wait if they have no error of their own.
-[[nodiscard]] std::string waiting_reason(const payments::IndexStatus& index);
+[[nodiscard]] Message waiting_reason(const payments::IndexStatus& index);
 
 /// Stores payment requests in batches and responds when the ledger has decided. Thread-safe.
 class PaymentIntake {
   public:
     explicit PaymentIntake(Context& context) : context_(context) {}
 
-    /// Accepts a request, whose response follows later. Fails with WALLET_OVERLOADED if too many
-    /// are in progress. Unless use_queue() was called, the calling thread stores the payment
+    /// Receives a request's payments once all have finished or its time is up, on another thread.
+    using Done = std::function<void(const Outcome<payments::Accepted>&)>;
+
+    /// Accepts a transfer, whose result follows later. Fails with WALLET_OVERLOADED if too many
+    /// requests are in progress. Unless use_queue() was called, the calling thread stores it
     /// itself.
-    [[nodiscard]] Outcome<void> submit(IncomingPayment incoming);
-    /// Fails like submit() if too many requests are in progress. It lets the server reject a
+    [[nodiscard]] Outcome<void> pay(payments::User payer, payments::PaymentRequest transfer,
+                                    Done done);
+    /// Like pay(), for every bonus that a user gives. If the allowance is too small, the result is
+    /// ALLOWANCE_EXCEEDED. While no node tells the allowance, only a single bonus is accepted.
+    [[nodiscard]] Outcome<void> give_bonus(Bonus bonus, Done done,
+                                           uint64_t wait_ms = PAYMENT_WAIT_MS);
+    /// Fails like pay() if too many requests are in progress. It lets the server reject a
     /// request before it spends a database query on authentication.
     [[nodiscard]] Outcome<void> check_capacity();
-    /// Makes submit() leave requests to the thread that calls store_queued().
+    /// Makes pay() and give_bonus() leave requests to the thread that calls store_queued().
     void use_queue() { queued_ = true; }
     /// Waits briefly for requests, and stores those that have arrived.
     void store_queued();
@@ -62,29 +72,42 @@ class PaymentIntake {
     [[nodiscard]] uint64_t rejected() const { return rejected_; }
 
   private:
+    struct Incoming {
+        payments::User caller{};
+        payments::PaymentRequest request{};
+        std::optional<payments::PostTerms> post{};
+        Done done{};
+        uint64_t wait_ms = PAYMENT_WAIT_MS;
+    };
     struct Waiter {
-        payments::Payment payment{};
-        net::HttpRespond respond{};
+        payments::Accepted accepted{};
+        Done done{};
         uint64_t deadline_ms = 0;
         uint64_t next_poll_ms = 0;
     };
-    /// Stores a batch. It takes balances from a current index, and asks a node only about the
-    /// transfers for which those balances are too low.
-    void store(std::span<const IncomingPayment> batch);
-    /// Stores the orders for `batch`. Returns the requests that lack funds in the index.
-    std::vector<IncomingPayment> store_orders(std::span<const IncomingPayment> batch,
-                                              const std::vector<payments::PaymentOrder>& orders);
-    /// Returns the orders for a batch, with a node's balances of those who transfer coins.
-    [[nodiscard]] std::vector<payments::PaymentOrder> orders_for(
-        std::span<const IncomingPayment> batch);
-    void finish(const net::HttpRespond& respond, net::HttpResponse response);
+    /// Where the funds of a batch are read. `index` means at the index's last block.
+    enum class Source { index, latest_block };
+
+    [[nodiscard]] Outcome<void> submit(Incoming incoming);
+    /// Stores a batch with the funds at `source`. Returns the requests for which those of the index
+    /// are too low, because a later block may have brought more.
+    std::vector<Incoming> store(std::span<const Incoming> batch, Source source);
+    void store_all(std::span<const Incoming> batch);
+    /// Gives the transfers among `orders` the balances that a node reports.
+    void add_balances(std::span<payments::UserOrder> orders, const payments::IndexStatus& index);
+    void add_allowances(std::span<payments::UserOrder> orders, const payments::IndexStatus& index,
+                        Source source);
+    /// Finishes a request, unless it has a pending payment and time left.
+    void finish_or_wait(Waiter waiter, uint64_t now_ms);
+    void finish(const Done& done, const Outcome<payments::Accepted>& result);
 
     Context& context_;
     std::atomic<bool> queued_ = false;
     std::atomic<size_t> in_progress_ = 0;
     std::atomic<uint64_t> rejected_ = 0;
-    Inbox<IncomingPayment> queue_{PAYMENT_REQUESTS_MAX};
-    Guarded<std::unordered_multimap<Hash, Waiter>> waiters_;  ///< By transaction hash.
+    Inbox<Incoming> queue_{PAYMENT_REQUESTS_MAX};
+    Guarded<std::unordered_multimap<Hash, Waiter>>
+        waiters_;  ///< By their first pending transaction.
 };
 
 }  // namespace otento::api

@@ -42,13 +42,16 @@ Output& payment_state_fields(Output& out, Payment::State state, const Message& f
     const bool waits = state == Payment::State::sending;
     const bool needs_reason = waits && failure.empty() && out.viewer.outbox != nullptr;
     out.field("state", OneOf{to_string(state), PAYMENT_STATES}).pending(waits);
-    return out.field("failure", needs_reason ? waiting_reason(out.viewer.outbox->status()) : failure,
+    return out.field("failure",
+                     needs_reason ? waiting_reason(out.viewer.outbox->status()) : failure,
                      "Why the payment has failed or still waits");
 }
 
 void describe(Output& out, const Payment& payment) {
     out.type("Payment", "While its state is sending, repeat the request with the same key");
-    out.field("id", payment.id).field("kind", to_string(payment.kind)).field("to", payment.receiver);
+    out.field("id", payment.id)
+        .field("kind", to_string(payment.kind))
+        .field("to", payment.receiver);
     out.field("amount", payment.amount).field("category", payment.category);
     payment_state_fields(out.field("message", payment.note), payment.state, payment.failure);
     out.field("transaction", payment.transaction).field("block", payment.block);
@@ -110,6 +113,15 @@ Progress progress_of(const payments::Submission& submission) {
     return submission.proposal_id.empty()
                ? Progress{}
                : Progress{"proposed", submission.proposal_id, msg::needs_approval()};
+}
+
+Progress progress_of(std::span<const Payment> all, const payments::Outbox& outbox,
+                     std::optional<std::string> id) {
+    const Payment shown =
+        all.empty() ? Payment{.state = Payment::State::done} : deciding_payment(all);
+    const bool needs_reason = shown.state == Payment::State::sending && shown.failure.empty();
+    return {to_string(shown.state), std::move(id),
+            needs_reason ? waiting_reason(outbox.status()) : shown.failure};
 }
 
 Operation respond_to_submission(const Request& request, const payments::Submission& submission) {

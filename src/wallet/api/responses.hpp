@@ -65,6 +65,10 @@ template <typename View, typename Item>
 
 /// Returns the response to an operation without payments: its proposal, or the state `done`.
 [[nodiscard]] Progress progress_of(const payments::Submission& submission);
+/// Returns the state of the deciding payment, or `done` if there is none.
+[[nodiscard]] Progress progress_of(std::span<const payments::Payment> all,
+                                   const payments::Outbox& outbox,
+                                   std::optional<std::string> id = {});
 /// The response to an administrator operation: its payment, or else the result of progress_of().
 using Operation = Sent<payments::Payment, Progress>;
 [[nodiscard]] Operation respond_to_submission(const Request& request,

@@ -21,8 +21,8 @@ payments::AdminContext Request::admin_context() const {
             .idempotency_key = idempotency_key()};
 }
 
-void Request::await_response(
-    uint64_t timeout_ms, std::function<Outcome<net::HttpResponse>(sql::Database&)> read) const {
+void Request::await_response(uint64_t timeout_ms,
+                             std::function<Outcome<net::HttpResponse>(sql::Database&)> read) const {
     context.defer(timeout_ms,
                   [read = std::move(read), to = send](sql::Database& current, bool timed_out) {
                       auto response = read(current);

@@ -16,7 +16,6 @@ namespace otento::api {
 
 namespace {
 
-
 /// How long requests in progress may take to finish at shutdown.
 constexpr uint32_t GRACE_MS = 1'000;
 constexpr size_t CONNECTIONS_MAX = 32'768;
@@ -45,21 +44,23 @@ class HttpWalletServer final : public Server {
         // A wallet that has responded to a request must not exit for lack of these connections.
         auto opened = EngineConnections::open(context_.database_pool);
         if (!opened) {
-            return Err(opened.error().text);
+            return Err(opened.error().text.english());
         }
         engine_connections_.emplace(*std::move(opened));
         const size_t connections = connections_allowed();
         // A quarter of the connections remains for requests, however many pages are open.
         context_.live.set_capacity(connections / 4 * 3);
         context_.intake.use_queue();
-        auto started = net::HttpServer::start(
-            {.host = host,
-             .port = port,
-             .threads = 4,
-             .body_bytes_max = size_t{12} << 20,  // 8 MiB in base64.
-             .connections_max = connections,
-             .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
-            [this](net::HttpRequest http, net::HttpRespond respond) { dispatch(context_, http, respond); });
+        auto started =
+            net::HttpServer::start({.host = host,
+                                    .port = port,
+                                    .threads = 4,
+                                    .body_bytes_max = size_t{12} << 20,  // 8 MiB in base64.
+                                    .connections_max = connections,
+                                    .virtual_hosts = {context_.settings.demo ? "localhost" : "*"}},
+                                   [this](net::HttpRequest http, net::HttpRespond respond) {
+                                       dispatch(context_, http, respond);
+                                   });
         if (!started) {
             return Err(fmt::format("cannot listen on {}:{}: {}", host, port,
                                    net::to_string(started.error())));
@@ -106,13 +107,13 @@ Result<std::unique_ptr<Server>, std::string> Server::open(const std::string& add
     auto coin =
         ready ? payments::read_coin(**database) : Outcome<payments::Coin>(Err(ready.error()));
     if (!coin) {
-        return Err(coin.error().text);
+        return Err(coin.error().text.english());
     }
     Settings with_secret = settings;
     auto secret = payments::init_metadata(**database, payments::SHARED_SECRET_KEY,
                                           payments::new_id() + payments::new_id());
     if (!secret) {
-        return Err(std::string(secret.error().text));
+        return Err(secret.error().text.english());
     }
     with_secret.shared_secret = *std::move(secret);
     if (std::string& mode = with_secret.access.colleague_addresses; mode.empty()) {
@@ -121,7 +122,7 @@ Result<std::unique_ptr<Server>, std::string> Server::open(const std::string& add
     // A separate signer may start later than the wallet.
     if (const auto checked = payments::check_master_key(**database, *settings.signer);
         !checked && checked.error().code != SIGNER_UNAVAILABLE) {
-        return Err(checked.error().text);
+        return Err(checked.error().text.english());
     }
     auto out = std::make_unique<HttpWalletServer>(with_secret, *std::move(coin));
     TRY_VOID(out->listen(host, port));

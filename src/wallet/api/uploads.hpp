@@ -12,7 +12,8 @@ struct Upload : Input {
         change("file", "The bytes of a CSV file or .xlsx workbook of up to 8 MiB, in base64");
     std::string encoding = optional(
         "encoding", "shift_jis or windows-1252, for a CSV file whose encoding is not detected");
-    std::string sheet = optional("sheet", "The sheet to read, if several have the required columns");
+    std::string sheet =
+        optional("sheet", "The sheet to read, if several have the required columns");
 
     /// Returns the file. It refers to this object and to `buffer`.
     [[nodiscard]] Outcome<table::File> file(Bytes& buffer) const;

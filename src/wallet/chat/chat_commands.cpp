@@ -12,7 +12,6 @@
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
 
-
 namespace otento::chat {
 namespace {
 
@@ -80,8 +79,7 @@ struct ChatExchange {
 };
 
 /// Returns the outcome of a bonus, or nothing while it is pending.
-Outcome<std::optional<ChatMessage>> read_bonus_outcome(const Context& context,
-                                                       sql::Database& database,
+Outcome<std::optional<ChatMessage>> read_bonus_outcome(sql::Database& database,
                                                        const payments::ChatReply& reply) {
     TRY(const auto payment, payments::find_payment(database, reply.payment_id));
     if (!payment || payment->state == payments::Payment::State::sending) {
@@ -95,7 +93,8 @@ Outcome<std::optional<ChatMessage>> read_bonus_outcome(const Context& context,
     TRY(const auto giver, payments::find_user(database, payment->user));
     TRY(const payments::Company company, payments::read_company(database));
     const Language language = giver.value_or(User{}).language.value_or(company.language);
-    return std::optional(ChatMessage{msg::chat_bonus_failed({.cause = payment->failure}).in(language)});
+    return std::optional(
+        ChatMessage{msg::chat_bonus_failed({.cause = payment->failure}).in(language)});
 }
 
 /// Returns the user who has linked a chat account, or else the one who has its verified address.
@@ -147,7 +146,7 @@ Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& 
         return fail(INVALID_REQUEST, msg::chat_needs_reason());
     }
     // The intake reports the stored bonus at once, so that a slow ledger can get a later reply.
-    const auto stored = std::make_shared<Inbox<Outcome<payments::Gift>>>(1);
+    const auto stored = std::make_shared<Inbox<Outcome<payments::Accepted>>>(1);
     TRY_VOID(context.intake.give_bonus(
         {.giver = giver,
          .recipients = {receiver.id},
@@ -155,16 +154,18 @@ Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& 
          .category = command.category,
          .message = command.message,
          .idempotency_key = request.idempotency_key},
-        [stored](const Outcome<payments::Gift>& given) { stored->push_always(given); }, 0));
-    std::vector<Outcome<payments::Gift>> given;
+        [stored](const Outcome<payments::Accepted>& given) { stored->push_always(given); }, 0));
+    std::vector<Outcome<payments::Accepted>> given;
     while (given.empty() && !context.jobs_stopped()) {
         given = stored->wait_for(CHAT_POLL_PAUSE);
     }
-    TRY(const payments::Gift gift, given.empty() ? fail(WALLET_OVERLOADED, msg::overloaded()) : given[0]);
-    const Message announcement = msg::chat_bonus_given({.amount = payments::with_symbol(context.coin, amount),
-                                                        .giver = payments::colleague_name(giver),
-                                                        .reason = command.message,
-                                                        .recipient = payments::colleague_name(receiver)});
+    TRY(const payments::Accepted gift,
+        given.empty() ? fail(WALLET_OVERLOADED, msg::overloaded()) : given[0]);
+    const Message announcement =
+        msg::chat_bonus_given({.amount = payments::with_symbol(context.coin, amount),
+                               .giver = payments::colleague_name(giver),
+                               .reason = command.message,
+                               .recipient = payments::colleague_name(receiver)});
     return payments::ChatReply{.payment_id = gift.payments[0].id,
                                .url = request.response_url,
                                .announcement = announcement.in(exchange.language())};
@@ -172,10 +173,10 @@ Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& 
 
 /// Responds with the outcome of a bonus if it is known in time, and otherwise leaves it to
 /// post_chat_replies(). A database error must not be reported as a failure of the stored bonus.
-void report_chat_bonus(const Context& context, sql::Database& database, ChatExchange& exchange,
+void report_chat_bonus(sql::Database& database, ChatExchange& exchange,
                        const payments::ChatReply& reply) {
     do {
-        const auto outcome = read_bonus_outcome(context, database, reply);
+        const auto outcome = read_bonus_outcome(database, reply);
         if (outcome && *outcome && exchange.try_respond(**outcome)) {
             return;
         }
@@ -192,7 +193,8 @@ Outcome<ChatMessage> link_from_chat(const Context& context, sql::Database& datab
         payments::link_chat_account(
             database, context.settings.shared_secret,
             {.chat_account = request.account, .code = code, .label = request.account_name}));
-    return user ? ChatMessage{msg::chat_linked({.name = user->name}).in(user->language.value_or(exchange.language()))}
+    return user ? ChatMessage{msg::chat_linked({.name = user->name})
+                                  .in(user->language.value_or(exchange.language()))}
                 : exchange.reply(msg::chat_wrong_code());
 }
 
@@ -212,7 +214,9 @@ Outcome<Message> chat_balance(Context& context, sql::Database& database, const U
     TRY(const api::Balances balances, api::read_balances(context, database, user.address));
     const std::string balance = payments::with_symbol(context.coin, balances.balance);
     return balances.from_ledger
-               ? msg::chat_balance_and_allowance({.allowance = payments::with_symbol(context.coin, balances.allowance), .balance = balance})
+               ? msg::chat_balance_and_allowance(
+                     {.allowance = payments::with_symbol(context.coin, balances.allowance),
+                      .balance = balance})
                : msg::chat_balance({.balance = balance});
 }
 
@@ -252,10 +256,11 @@ Outcome<ChatMessage> run_chat_command(Context& context, ChatExchange& exchange) 
     if (command.kind == Kind::unlink) {
         TRY_VOID(payments::unlink_chat_account(*lease, user, request.account));
         const auto matched = identify_chat_user(context, *lease, request.account);
-        return exchange.reply(matched && *matched ? msg::chat_still_matched() : msg::chat_unlinked());
+        return exchange.reply(matched && *matched ? msg::chat_still_matched()
+                                                  : msg::chat_unlinked());
     }
     TRY(const auto reply, create_chat_bonus(context, *lease, user, exchange, command));
-    report_chat_bonus(context, *lease, exchange, reply);
+    report_chat_bonus(*lease, exchange, reply);
     return ChatMessage{};
 }
 
@@ -263,7 +268,8 @@ void finish_chat_command(Context& context, ChatExchange& exchange) {
     const auto result = run_chat_command(context, exchange);
     const ChatMessage message =
         result ? *result
-               : exchange.reply(msg::chat_command_failed({.cause = result.error().text, .command = exchange.request.command}));
+               : exchange.reply(msg::chat_command_failed(
+                     {.cause = result.error().text, .command = exchange.request.command}));
     if (!message.text.empty() && !exchange.try_respond(message)) {
         post_chat_message(context, exchange.request.response_url, message);
     }
@@ -272,7 +278,9 @@ void finish_chat_command(Context& context, ChatExchange& exchange) {
 void respond_at_deadline(ChatExchange& exchange) {
     while (exchange.wait()) {
     }
-    exchange.try_respond(exchange.reply(exchange.request.response_url.empty() ? msg::chat_result_in_history() : msg::chat_result_here()));
+    exchange.try_respond(exchange.reply(exchange.request.response_url.empty()
+                                            ? msg::chat_result_in_history()
+                                            : msg::chat_result_here()));
 }
 
 }  // namespace
@@ -306,7 +314,7 @@ void start_chat_command(Context& context, ChatRequest request, api::Responder re
 Outcome<bool> post_chat_replies(Context& context, sql::Database& database) {
     TRY(const auto replies, payments::claim_chat_replies(database));
     for (const payments::ChatReply& reply : replies) {
-        TRY(const auto outcome, read_bonus_outcome(context, database, reply));
+        TRY(const auto outcome, read_bonus_outcome(database, reply));
         // A reply that is not posted and deleted is claimed again later.
         static_cast<void>(
             outcome && context.access.chat_replies.try_post([&context, reply, outcome] {

@@ -10,12 +10,19 @@
 
 #include <charconv>
 
+namespace otento::api {
+static void describe(Output& out, const payments::ChatLink& link) {
+    out.type("ChatLink").field("account", link.chat_account).field("name", link.label);
+    out.field("atMs", link.created_ms);
+}
+
+}  // namespace otento::api
+
 namespace otento::chat {
 namespace {
 
 using api::Output;
 using api::Request;
-
 
 /// The maximum difference between a chat command's timestamp and the current time. It limits replay
 /// attacks.
@@ -48,7 +55,8 @@ void describe(Output& out, const ChatCode& link) {
 }
 
 Outcome<ChatCode> get_chat_code(Request& request) {
-    return ChatCode{payments::chat_link_code(request.context.settings.shared_secret, request.caller())};
+    return ChatCode{
+        payments::chat_link_code(request.context.settings.shared_secret, request.caller())};
 }
 
 Outcome<std::vector<payments::ChatLink>> get_chat_links(Request& request) {
@@ -66,7 +74,8 @@ Outcome<api::Nothing> post_chat_unlink(Request& request, const Unlink& in) {
 
 struct SlashCommand : api::Input {
     ChatRequest chat{
-        .account = optional("user_id", "The sender's ID at the chat service; required for a command"),
+        .account =
+            optional("user_id", "The sender's ID at the chat service; required for a command"),
         .account_name = optional("user_name", "The sender's name at the chat service"),
         .command = optional("command", "The name of the slash command"),
         .text = optional("text", "The text that the user typed after the slash command"),
@@ -98,11 +107,6 @@ Outcome<api::Sent<ChatMessage>> post_chat_command(Request& request, const SlashC
 
 }  // namespace
 
-static void describe(Output& out, const payments::ChatLink& link) {
-    out.type("ChatLink").field("account", link.chat_account).field("name", link.label);
-    out.field("atMs", link.created_ms);
-}
-
 api::Feature feature() {
     using api::Access;
     payments::keep_chat_links_current();
@@ -114,9 +118,10 @@ api::Feature feature() {
                    "List the chat accounts that can give bonuses in your name");
     out.routes.post("/api/chat/unlink", Access::user, "unlinkChat", post_chat_unlink,
                     "Remove the link to one of your chat accounts");
-    out.routes.post("/api/chat", Access::anonymous, "chatCommand", post_chat_command,
-                    "Run a Slack-signed chat command, such as '@colleague 20 for the help'",
-                    {.details = "The response to a certificate check is empty.", .accepts_form = true});
+    out.routes.post(
+        "/api/chat", Access::anonymous, "chatCommand", post_chat_command,
+        "Run a Slack-signed chat command, such as '@colleague 20 for the help'",
+        {.details = "The response to a certificate check is empty.", .accepts_form = true});
     return out;
 }
 

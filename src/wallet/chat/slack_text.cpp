@@ -3,6 +3,7 @@
 #include <wallet/payments/user_text.hpp>
 
 #include <algorithm>
+#include <ranges>
 
 namespace otento::chat {
 namespace {
@@ -64,10 +65,12 @@ std::string value_for_hashtag(std::string_view word,
                               std::span<const payments::CompanyValue> values) {
     const std::string tag = payments::search_form(word);
     for (const payments::CompanyValue& value : values) {
-        for (const std::string* name : {&value.id, &value.name, &value.name_ja}) {
-            if (!name->empty() && tag == payments::search_form("#" + *name)) {
-                return value.id;
-            }
+        const auto matches = [&](const std::string& name) {
+            return tag == payments::search_form("#" + name);
+        };
+        if (matches(value.id) || matches(value.name) ||
+            std::ranges::any_of(value.names | std::views::values, matches)) {
+            return value.id;
         }
     }
     return {};
@@ -121,11 +124,14 @@ ChatCommand parse_chat_command(std::string_view text,
         if (verb.empty() || verb == "help") {
             return {.kind = Kind::help};
         }
-        if (verb == payments::search_form("ヘルプ")) {
-            return {.kind = Kind::japanese_help};
-        }
-        if (arguments.empty() && (verb == "balance" || verb == "残高")) {
-            return {.kind = Kind::balance};
+        for (const Language language : languages()) {
+            if (verb == payments::search_form(msg::chat_help_word().in(language))) {
+                return {.kind = Kind::help, .language = language};
+            }
+            if (arguments.empty() &&
+                verb == payments::search_form(msg::chat_balance_word().in(language))) {
+                return {.kind = Kind::balance};
+            }
         }
         if (verb == "link") {
             // A code that is pasted from the Profile page can arrive formatted as code.

@@ -18,9 +18,11 @@ namespace otento::chat {
 
 /// What a user typed after the slash command. All texts are decoded.
 struct ChatCommand {
-    enum class Kind { help, japanese_help, balance, link, unlink, bonus };
+    enum class Kind { help, balance, link, unlink, bonus };
 
     Kind kind = Kind::help;
+    /// The language whose word for help the user has typed, unless that is English.
+    std::optional<Language> language{};
     std::string code{};     ///< The code of a `link` command.
     std::string mention{};  ///< The chat account of a recipient who was mentioned.
     /// The name or email address of a recipient who was not mentioned.

@@ -22,8 +22,8 @@ TEST(SlackText, escapes_what_it_sends) {
 }
 
 TEST(SlackText, splits_a_bonus_at_any_kind_of_space) {
-    const std::vector<payments::CompanyValue> values{{"help", "Helping out", "助け合い"},
-                                                     {"idea", "Great idea", ""}};
+    const std::vector<payments::CompanyValue> values{{"help", "Helping out", {{"ja", "助け合い"}}},
+                                                     {"idea", "Great idea"}};
     const auto parts = [&](std::string_view text) {
         const ChatCommand command = parse_chat_command(text, values);
         return command.mention + "|" + command.recipient + "|" + command.amount + "|" +
@@ -44,7 +44,7 @@ TEST(SlackText, recognizes_the_other_commands) {
     using Kind = ChatCommand::Kind;
     EXPECT_EQ(parse_chat_command("").kind, Kind::help);
     EXPECT_EQ(parse_chat_command("Help").kind, Kind::help);
-    EXPECT_EQ(parse_chat_command("ﾍﾙﾌﾟ").kind, Kind::japanese_help);
+    EXPECT_EQ(parse_chat_command("ﾍﾙﾌﾟ").language, Language{"ja"});
     EXPECT_EQ(parse_chat_command("Balance").kind, Kind::balance);
     EXPECT_EQ(parse_chat_command("残高").kind, Kind::balance);
     EXPECT_EQ(parse_chat_command("unlink").kind, Kind::unlink);

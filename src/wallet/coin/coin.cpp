@@ -153,7 +153,7 @@ bool is_unauthorized(BytesView revert_data) {
     return is_error(revert_data, "AccessControlUnauthorizedAccount(address,bytes32)");
 }
 
-std::string describe_revert(BytesView data, unsigned decimals) {
+Message describe_revert(BytesView data, unsigned decimals) {
     const BytesView arguments = data.subspan(std::min<size_t>(4, data.size()));
     const auto argument = [&](size_t index) {
         return format_units(word_at(arguments, index).value_or(uint256{}), decimals);
@@ -180,9 +180,8 @@ std::string describe_revert(BytesView data, unsigned decimals) {
     if (is_unauthorized(data)) {
         return msg::revert_role();
     }
-    return data.empty()
-               ? msg::revert_without_reason()
-               : msg::revert_unknown({.data = to_hex0x(data)});
+    return data.empty() ? msg::revert_without_reason()
+                        : msg::revert_unknown({.data = to_hex0x(data)});
 }
 
 }  // namespace otento::coin

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <wallet/coin/abi.hpp>
+#include <wallet/messages/ids.hpp>
 
 #include <optional>
 #include <string>
@@ -71,6 +72,6 @@ struct Event {
 [[nodiscard]] bool is_unauthorized(BytesView revert_data);
 /// Turns the revert data of a failed contract call into a message for the user.
 /// @param decimals  The coin's number of decimal places, used to format amounts.
-[[nodiscard]] std::string describe_revert(BytesView data, unsigned decimals);
+[[nodiscard]] Message describe_revert(BytesView data, unsigned decimals);
 
 }  // namespace otento::coin

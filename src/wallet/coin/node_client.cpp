@@ -155,7 +155,7 @@ class NodeClient::Responses {
         const auto failure = error(index);
         return failure && jsonrpc::number_of<int64_t>(*failure, "code") == METHOD_MISSING;
     }
-    [[nodiscard]] Result<Value, std::string> result(size_t index) const {
+    [[nodiscard]] Result<Value, Message> result(size_t index) const {
         if (const auto found =
                 responses_[index] ? responses_[index]->find("result") : std::nullopt) {
             return *found;
@@ -183,7 +183,7 @@ void NodeClient::use_next_node() {
     current_ = urls_.empty() ? 0 : (current_ + 1) % urls_.size();
 }
 
-Result<NodeClient::Responses, std::string> NodeClient::exchange(Batch& batch) {
+Result<NodeClient::Responses, Message> NodeClient::exchange(Batch& batch) {
     const std::string calls = batch.take();
     std::string last_error = "--nodes lists no JSON-RPC URL";
     responding_ = false;
@@ -205,8 +205,7 @@ Result<NodeClient::Responses, std::string> NodeClient::exchange(Batch& batch) {
         responding_ = true;
         auto document = jsonrpc::parse(*std::move(response), RESPONSE_LIMITS);
         if (!document) {
-            return Err(
-                msg::node_response_invalid());
+            return Err(msg::node_response_invalid());
         }
         return Responses(*std::move(document), batch.size());
     }
@@ -214,8 +213,8 @@ Result<NodeClient::Responses, std::string> NodeClient::exchange(Batch& batch) {
 }
 
 template <typename T, typename Add, typename Read>
-Result<std::vector<T>, std::string> NodeClient::for_each(size_t count, const Add& add,
-                                                         const Read& read) {
+Result<std::vector<T>, Message> NodeClient::for_each(size_t count, const Add& add,
+                                                     const Read& read) {
     std::vector<T> out;
     size_t calls_max = BATCH_CALLS_MAX;
     while (out.size() < count) {
@@ -239,7 +238,7 @@ Result<std::vector<T>, std::string> NodeClient::for_each(size_t count, const Add
     return out;
 }
 
-Result<std::string, std::string> NodeClient::call_method(
+Result<std::string, Message> NodeClient::call_method(
     std::string_view method, std::initializer_list<std::string_view> parameters) {
     Batch batch;
     batch.add(method, parameters);
@@ -248,88 +247,85 @@ Result<std::string, std::string> NodeClient::call_method(
     return std::string(result.text());
 }
 
-Result<uint64_t, std::string> NodeClient::chain_id() {
+Result<uint64_t, Message> NodeClient::chain_id() {
     TRY(const std::string text, call_method("eth_chainId"));
     return quantity(text);
 }
 
-Result<uint64_t, std::string> NodeClient::head() {
+Result<uint64_t, Message> NodeClient::head() {
     TRY(const std::string text, call_method("eth_blockNumber"));
     return quantity(text);
 }
 
-Result<bool, std::string> NodeClient::syncing() {
+Result<bool, Message> NodeClient::syncing() {
     TRY(const std::string text, call_method("eth_syncing"));
     return text != "false";
 }
 
-Result<uint64_t, std::string> NodeClient::next_nonce(const Address& account) {
+Result<uint64_t, Message> NodeClient::next_nonce(const Address& account) {
     TRY(const std::string text,
         call_method("eth_getTransactionCount", {to_hex0x(account), "latest"}));
     return quantity(text);
 }
 
-Result<std::vector<uint256>, std::string> NodeClient::call(const Address& contract,
-                                                           const std::vector<Bytes>& calls,
-                                                           std::optional<uint64_t> block) {
+Result<std::vector<uint256>, Message> NodeClient::call(const Address& contract,
+                                                       const std::vector<Bytes>& calls,
+                                                       std::optional<uint64_t> block) {
     return for_each<uint256>(
         calls.size(),
         [&](Batch& batch, size_t i) { batch.add_call(contract, calls[i], nullptr, block); },
-        [&](const Responses& responses, size_t first) -> Result<uint256, std::string> {
+        [&](const Responses& responses, size_t first) -> Result<uint256, Message> {
             const auto result = responses.result(first);
             if (!result) {
                 return Err(msg::contract_unreadable({.cause = result.error()}));
             }
             const auto number = word_at(from_hex(result->text()).value_or(Bytes{}), 0);
             if (!number) {
-                return Err(
-                    msg::contract_missing({.address = to_hex0x(contract)}));
+                return Err(msg::contract_missing({.address = to_hex0x(contract)}));
             }
             return *number;
         });
 }
 
-Result<std::vector<Bytes>, std::string> NodeClient::revert_data(const Address& contract,
-                                                                std::span<const Simulation> calls) {
+Result<std::vector<Bytes>, Message> NodeClient::revert_data(const Address& contract,
+                                                            std::span<const Simulation> calls) {
     return for_each<Bytes>(
         calls.size(),
         [&](Batch& batch, size_t i) {
             batch.add_call(contract, calls[i].data, &calls[i].from, calls[i].block);
         },
-        [](const Responses& responses, size_t first) -> Result<Bytes, std::string> {
+        [](const Responses& responses, size_t first) -> Result<Bytes, Message> {
             const auto error = responses.error(first);
             return error ? from_hex(text_of(*error, "data")).value_or(Bytes{}) : Bytes{};
         });
 }
 
-Result<std::vector<std::string>, std::string> NodeClient::send(
-    std::span<const std::string> raw_hex) {
+Result<std::vector<std::string>, Message> NodeClient::send(std::span<const std::string> raw_hex) {
     return for_each<std::string>(
         raw_hex.size(),
         [&](Batch& batch, size_t i) { batch.add("eth_sendRawTransaction", {raw_hex[i]}); },
-        [](const Responses& responses, size_t first) -> Result<std::string, std::string> {
+        [](const Responses& responses, size_t first) -> Result<std::string, Message> {
             const auto result = responses.result(first);
             const bool accepted =
-                result || classify_send_error(result.error()) == SendError::already_known;
-            return accepted ? std::string() : result.error();
+                result || classify_send_error(result.error().english()) == SendError::already_known;
+            return accepted ? std::string() : result.error().english();
         });
 }
 
-Result<std::vector<std::optional<Receipt>>, std::string> NodeClient::receipts(
+Result<std::vector<std::optional<Receipt>>, Message> NodeClient::receipts(
     std::span<const Hash> transactions) {
     return for_each<std::optional<Receipt>>(
         transactions.size(),
         [&](Batch& batch, size_t i) {
             batch.add("eth_getTransactionReceipt", {to_hex0x(transactions[i])});
         },
-        [](const Responses& responses,
-           size_t first) -> Result<std::optional<Receipt>, std::string> {
+        [](const Responses& responses, size_t first) -> Result<std::optional<Receipt>, Message> {
             const auto result = responses.result(first);
             return result ? receipt_of(*result) : std::nullopt;
         });
 }
 
-Result<std::vector<TransactionState>, std::string> NodeClient::transaction_states(
+Result<std::vector<TransactionState>, Message> NodeClient::transaction_states(
     std::span<const SentTransaction> transactions) {
     // The calls for one transaction are in one batch, so one node answers them all.
     size_t done = 0;
@@ -340,7 +336,7 @@ Result<std::vector<TransactionState>, std::string> NodeClient::transaction_state
             batch.add("eth_getTransactionReceipt", {to_hex0x(transactions[i].hash)});
             batch.add("eth_blockNumber");
         },
-        [&](const Responses& responses, size_t first) -> Result<TransactionState, std::string> {
+        [&](const Responses& responses, size_t first) -> Result<TransactionState, Message> {
             TRY(const Value nonce, responses.result(first));
             TRY(const Value latest, responses.result(first + 2));
             TransactionState out{.next_nonce = quantity(nonce.text()),
@@ -356,14 +352,14 @@ Result<std::vector<TransactionState>, std::string> NodeClient::transaction_state
         });
 }
 
-Result<std::vector<Bytes>, std::string> NodeClient::raw_transactions(
+Result<std::vector<Bytes>, Message> NodeClient::raw_transactions(
     std::span<const Hash> transactions) {
     return for_each<Bytes>(
         transactions.size(),
         [&](Batch& batch, size_t i) {
             batch.add("eth_getRawTransactionByHash", {to_hex0x(transactions[i])});
         },
-        [](const Responses& responses, size_t first) -> Result<Bytes, std::string> {
+        [](const Responses& responses, size_t first) -> Result<Bytes, Message> {
             if (responses.method_missing(first)) {
                 return Bytes{};
             }
@@ -372,7 +368,7 @@ Result<std::vector<Bytes>, std::string> NodeClient::raw_transactions(
         });
 }
 
-Result<LogPage, std::string> NodeClient::logs(const LogQuery& query) {
+Result<LogPage, Message> NodeClient::logs(const LogQuery& query) {
     Batch batch;
     if (!query.awaited.empty()) {
         batch.begin("eth_sendRawTransactionSync")
@@ -411,18 +407,18 @@ Result<LogPage, std::string> NodeClient::logs(const LogQuery& query) {
     return out;
 }
 
-Result<std::vector<std::optional<BlockHeader>>, std::string> NodeClient::headers(
+Result<std::vector<std::optional<BlockHeader>>, Message> NodeClient::headers(
     std::span<const uint64_t> blocks) {
     return for_each<std::optional<BlockHeader>>(
         blocks.size(), [&](Batch& batch, size_t i) { batch.add_header(blocks[i]); },
         [](const Responses& responses,
-           size_t first) -> Result<std::optional<BlockHeader>, std::string> {
+           size_t first) -> Result<std::optional<BlockHeader>, Message> {
             TRY(const Value block, responses.result(first));
             return header_of(block);
         });
 }
 
-Result<bool, std::string> NodeClient::has_checkpoint() {
+Result<bool, Message> NodeClient::has_checkpoint() {
     Batch batch;
     batch.add("otento_attestation");
     TRY(const Responses responses, exchange(batch));

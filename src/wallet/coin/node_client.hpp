@@ -5,6 +5,7 @@
 #include <common/base/result.hpp>
 #include <common/base/uint256.hpp>
 #include <common/client/transport.hpp>
+#include <wallet/messages/ids.hpp>
 
 #include <optional>
 #include <span>
@@ -105,7 +106,7 @@ struct ProofError {
         other,
     };
     Kind kind = Kind::other;
-    std::string message{};
+    Message message{};
 };
 
 /// Sends JSON-RPC requests to a list of nodes, and fails over to the next node when one does not
@@ -121,47 +122,47 @@ class NodeClient {
     void use_next_node();
 
     /// Returns the chain ID.
-    [[nodiscard]] Result<uint64_t, std::string> chain_id();
+    [[nodiscard]] Result<uint64_t, Message> chain_id();
     /// Returns the number of the latest block.
-    [[nodiscard]] Result<uint64_t, std::string> head();
+    [[nodiscard]] Result<uint64_t, Message> head();
     /// Returns true if the node reports that it is still catching up with its cluster.
-    [[nodiscard]] Result<bool, std::string> syncing();
+    [[nodiscard]] Result<bool, Message> syncing();
     /// Returns the number of transactions from `account` that are included in blocks.
-    [[nodiscard]] Result<uint64_t, std::string> next_nonce(const Address& account);
+    [[nodiscard]] Result<uint64_t, Message> next_nonce(const Address& account);
     /// Runs each read-only call against `contract` and returns the first word of each result. Fails
     /// if any call fails or returns no data.
     /// @param block  The block whose state is read. Empty means the latest block.
-    [[nodiscard]] Result<std::vector<uint256>, std::string> call(
-        const Address& contract, const std::vector<Bytes>& calls,
-        std::optional<uint64_t> block = {});
+    [[nodiscard]] Result<std::vector<uint256>, Message> call(const Address& contract,
+                                                             const std::vector<Bytes>& calls,
+                                                             std::optional<uint64_t> block = {});
     /// Simulates each call and returns its revert data, which is empty if the call succeeds or the
     /// node reports an error without revert data.
-    [[nodiscard]] Result<std::vector<Bytes>, std::string> revert_data(
+    [[nodiscard]] Result<std::vector<Bytes>, Message> revert_data(
         const Address& contract, std::span<const Simulation> calls);
 
     /// Sends signed transactions in order and returns one string for each: the node's rejection
     /// message, or an empty string if the node accepted the transaction or has it in its pool.
-    [[nodiscard]] Result<std::vector<std::string>, std::string> send(
+    [[nodiscard]] Result<std::vector<std::string>, Message> send(
         std::span<const std::string> raw_hex);
     /// Returns the receipt of each transaction, or nothing for one that is not in a block yet.
-    [[nodiscard]] Result<std::vector<std::optional<Receipt>>, std::string> receipts(
+    [[nodiscard]] Result<std::vector<std::optional<Receipt>>, Message> receipts(
         std::span<const Hash> transactions);
     /// Returns the state of each transaction and its sender.
-    [[nodiscard]] Result<std::vector<TransactionState>, std::string> transaction_states(
+    [[nodiscard]] Result<std::vector<TransactionState>, Message> transaction_states(
         std::span<const SentTransaction> transactions);
     /// Returns the signed bytes of each transaction, or no bytes if the node does not provide them.
-    [[nodiscard]] Result<std::vector<Bytes>, std::string> raw_transactions(
+    [[nodiscard]] Result<std::vector<Bytes>, Message> raw_transactions(
         std::span<const Hash> transactions);
     /// Returns the logs and headers that `query` selects.
-    [[nodiscard]] Result<LogPage, std::string> logs(const LogQuery& query);
+    [[nodiscard]] Result<LogPage, Message> logs(const LogQuery& query);
     /// Returns the header of each block, or nothing for a block that the node does not have. The
     /// number LATEST stands for the node's latest block.
-    [[nodiscard]] Result<std::vector<std::optional<BlockHeader>>, std::string> headers(
+    [[nodiscard]] Result<std::vector<std::optional<BlockHeader>>, Message> headers(
         std::span<const uint64_t> blocks);
     static constexpr uint64_t LATEST = UINT64_MAX;
 
     /// Returns true if the node has a signed checkpoint, from which it can make proofs.
-    [[nodiscard]] Result<bool, std::string> has_checkpoint();
+    [[nodiscard]] Result<bool, Message> has_checkpoint();
     /// Returns the proof file of a transaction and its receipt.
     [[nodiscard]] Result<std::string, ProofError> transaction_proof(const Hash& transaction);
     /// Returns the proof file of a token balance at the last block of the newest checkpoint.
@@ -171,17 +172,17 @@ class NodeClient {
     class Batch;
     class Responses;
     /// Sends a batch and returns its responses. Tries each node at most once.
-    [[nodiscard]] Result<Responses, std::string> exchange(Batch& batch);
+    [[nodiscard]] Result<Responses, Message> exchange(Batch& batch);
     /// Makes the calls for `count` items in as many batches as necessary. `add(batch, i)` adds the
     /// calls of item `i`, and `read(responses, first)` returns its result, given the index of its
     /// first call.
     template <typename T, typename Add, typename Read>
-    [[nodiscard]] Result<std::vector<T>, std::string> for_each(size_t count, const Add& add,
-                                                               const Read& read);
+    [[nodiscard]] Result<std::vector<T>, Message> for_each(size_t count, const Add& add,
+                                                           const Read& read);
     /// Sends a batch whose only call is otento_proof, and returns the proof file.
     [[nodiscard]] Result<std::string, ProofError> exchange_proof(Batch& batch);
     /// Makes one call and returns the text of its result.
-    [[nodiscard]] Result<std::string, std::string> call_method(
+    [[nodiscard]] Result<std::string, Message> call_method(
         std::string_view method, std::initializer_list<std::string_view> parameters = {});
 
     std::vector<std::string> urls_;

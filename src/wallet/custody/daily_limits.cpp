@@ -155,13 +155,11 @@ Result<void, SignError> DailyLimits::charge(const std::string& owner,
         return {};
     }
     const bool company = **exceeded == COMPANY || **exceeded == MINT_ALLOWANCES;
-    return Err(SignError{
-        .text = fmt::format(
-            "the {} daily limit of {} would be exceeded; the limit resets at midnight UTC",
-            company ? "company-wide" : "per-user",
-            money::format_amount(company ? policy_.total_daily_limit : policy_.user_daily_limit,
-                                 policy_.decimals)),
-        .forbidden = true});
+    const std::string limit = money::format_amount(
+        company ? policy_.total_daily_limit : policy_.user_daily_limit, policy_.decimals);
+    return Err(SignError{.text = company ? msg::total_daily_limit({.limit = limit})
+                                         : msg::user_daily_limit({.limit = limit}),
+                         .forbidden = true});
 }
 
 sql::DbResult<std::optional<std::string>> DailyLimits::try_charge(
@@ -173,8 +171,7 @@ sql::DbResult<std::optional<std::string>> DailyLimits::try_charge(
     TRY(const auto earlier, database_->run_each(SELECT_CHARGE, rows));
     uint256 added;
     for (size_t i = 0; i < charges.size(); ++i) {
-        const uint256 before =
-            earlier[i].empty() ? uint256{} : earlier[i][0].amount("amount");
+        const uint256 before = earlier[i].empty() ? uint256{} : earlier[i][0].amount("amount");
         const uint256 after = std::max(before, charges[i].amount);
         added = saturating_sum(added, after - before);
         std::string candidates = earlier[i].empty() ? "" : earlier[i][0].text("candidates");
@@ -228,8 +225,7 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
     for (size_t i = 0; i < candidates.size(); ++i) {
         const size_t row = candidates[i].row;
         const coin::TransactionState& state = (*states)[i];
-        decided[row] =
-            decided[row] && state.next_nonce > rows[row].natural("nonce");
+        decided[row] = decided[row] && state.next_nonce > rows[row].natural("nonce");
         if (state.receipt && state.receipt->succeeded) {
             moved[row] = candidates[i].amount;
         }
@@ -240,7 +236,8 @@ sql::DbResult<void> DailyLimits::settle(const std::string& owner) {
         const uint256 charged = rows[i].amount("amount");
         if (decided[i]) {
             const uint256 kept = std::min(moved[i], charged);
-            closed.push_back({day_, rows[i].text("sender"), rows[i].number("nonce"), kept.to_decimal()});
+            closed.push_back(
+                {day_, rows[i].text("sender"), rows[i].number("nonce"), kept.to_decimal()});
             for (const auto& [name, limit] : limits_of(policy_, rows[i].text("owner"))) {
                 freed[name] = saturating_sum(freed[name], charged - kept);
             }

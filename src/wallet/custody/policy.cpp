@@ -74,7 +74,7 @@ std::optional<uint256> sum_of_array(BytesView arguments, const uint256& offset) 
 
 }  // namespace
 
-Result<AuthorizedCall, std::string> authorize_call(const SignRequest& request) {
+Result<AuthorizedCall, Message> authorize_call(const SignRequest& request) {
     const Function* const function = function_of(request.data);
     if (function == nullptr || !function->allows(request.owner)) {
         return Err(msg::signing_forbidden());

@@ -39,6 +39,6 @@ struct AuthorizedCall {
 };
 /// Checks that the request's owner may call its contract function. The error message can be shown
 /// to the user.
-[[nodiscard]] Result<AuthorizedCall, std::string> authorize_call(const SignRequest& request);
+[[nodiscard]] Result<AuthorizedCall, Message> authorize_call(const SignRequest& request);
 
 }  // namespace otento::custody

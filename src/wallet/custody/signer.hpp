@@ -4,6 +4,7 @@
 
 #include <common/base/bytes.hpp>
 #include <common/base/result.hpp>
+#include <wallet/messages/ids.hpp>
 
 #include <span>
 #include <string>
@@ -46,7 +47,7 @@ struct SignRequest {
 
 /// The reason why a request was not signed.
 struct SignError {
-    std::string text{};  ///< The message that explains why signing failed.
+    Message text{};  ///< The message that explains why signing failed.
     /// True if the signing policy rejected the request, so retrying it would fail too.
     bool forbidden = false;
 };

@@ -27,7 +27,7 @@ std::string error_response(const SignError& error) {
     jsonrpc::Writer out = begin_message();
     out.key("error").begin_object();
     out.key("code").raw(std::to_string(error.forbidden ? POLICY_VIOLATION_CODE : -32000));
-    out.key("message").string(error.text);
+    out.key("message").string(error.text.english());
     return out.end_object().end_object().take();
 }
 
@@ -68,7 +68,9 @@ std::string handle_sign_all(Signer& signer, jsonrpc::Value parameter) {
             out.key("raw").data(*raw);
         } else {
             out.key("error")
-                .string(raw.error().text)
+                .string(raw.error().text.english())
+                .key("stored")
+                .string(raw.error().text.stored())
                 .key("forbidden")
                 .boolean(raw.error().forbidden);
         }
@@ -133,7 +135,7 @@ Result<NewKey, std::string> RemoteSigner::make_key(const std::string& owner) {
     call.key("owner").string(owner);
     const auto response = exchange(call.end_object().end_array().end_object().take());
     if (!response) {
-        return Err(std::string(response.error().text));
+        return Err(response.error().text.english());
     }
     const auto result = response->root().find("result");
     const auto address =
@@ -172,7 +174,8 @@ std::vector<Result<Bytes, SignError>> RemoteSigner::sign_all(
         auto raw = from_hex(text_of(result, "raw"));
         out.push_back(raw && !raw->empty()
                           ? Result<Bytes, SignError>(*std::move(raw))
-                          : Err(SignError{.text = std::string(text_of(result, "error")),
+                          : Err(SignError{.text = Message::from_stored(std::string(text_of(
+                                              result, result.find("stored") ? "stored" : "error"))),
                                           .forbidden = text_of(result, "forbidden") == "true"}));
     }
     if (out.size() != requests.size()) {
@@ -206,7 +209,7 @@ Result<jsonrpc::Document, SignError> RemoteSigner::exchange(const std::string& c
     const auto error = document->root().find("error");
     if (error) {
         return Err(SignError{
-            .text = std::string(text_of(*error, "message")),
+            .text = Message::from_stored(std::string(text_of(*error, "message"))),
             .forbidden = jsonrpc::number_of<int64_t>(*error, "code") == POLICY_VIOLATION_CODE});
     }
     return *std::move(document);

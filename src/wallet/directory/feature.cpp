@@ -4,6 +4,8 @@
 #include <wallet/directory/handlers.hpp>
 #include <wallet/directory/scim_access.hpp>
 #include <wallet/directory/scim_server.hpp>
+#include <wallet/payments/merges.hpp>
+#include <wallet/payments/provisioning.hpp>
 
 namespace otento::directory {
 namespace {
@@ -20,16 +22,38 @@ Outcome<bool> review_last_admin(api::Context& context, sql::Database& database) 
     return false;
 }
 
+Outcome<void> fill_provisioning(sql::Database& database, const std::string& user_id,
+                                payments::Provisioning& out) {
+    constexpr std::string_view SELECT = R"(
+        SELECT (SELECT count(*) FROM scim_tokens) AS tokens, count(*) AS records, max(active) AS active,
+               count(CASE WHEN group_role = 'admin' THEN 1 END) AS admins,
+               (SELECT count(*) FROM scim_deleted_users WHERE person = $1) AS deleted
+        FROM scim_users WHERE person = $1)";
+    TRY(const auto rows, database.run(SELECT, {user_id}));
+    const sql::Row& row = rows[0];
+    out = {.is_enabled = row.flag("tokens"),
+           .has_record = row.flag("records"),
+           .is_active = row.flag("active"),
+           .is_admin = row.flag("admins"),
+           .had_record = row.flag("records") || row.flag("deleted")};
+    return {};
+}
+
+Outcome<void> move_scim_users(sql::Database& database, const payments::Merge& merge) {
+    TRY_VOID(database.run("UPDATE scim_users SET person = $2 WHERE person = $1",
+                          {merge.duplicate.id, merge.kept.id}));
+    return {};
+}
+
 }  // namespace
 
 api::Feature feature() {
-    api::Feature out{.routes = profile_routes(),
-                     .jobs = {{.name = "last administrator", .run = review_last_admin}},
+    payments::on_read_provisioning.add(fill_provisioning);
+    payments::on_users_merged.add(move_scim_users);
+    api::Feature out{.jobs = {{.name = "last administrator", .run = review_last_admin}},
                      .errors = {{PROFILE_MANAGED, 409}},
                      .serve = serve_scim};
-    for (api::Route& route : scim_admin_routes()) {
-        out.routes.push_back(std::move(route));
-    }
+    add_directory_routes(out.routes);
     return out;
 }
 

@@ -8,7 +8,6 @@ namespace otento::directory {
 /// The path below which the wallet serves SCIM.
 inline constexpr std::string_view SCIM_PATH = "/scim/v2";
 
-[[nodiscard]] std::vector<api::Route> profile_routes();
-[[nodiscard]] std::vector<api::Route> scim_admin_routes();
+void add_directory_routes(api::Routes& routes);
 
 }  // namespace otento::directory

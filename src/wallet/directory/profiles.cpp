@@ -3,6 +3,7 @@
 #include <wallet/directory/error_codes.hpp>
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/images.hpp>
+#include <wallet/payments/provisioning.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
 
@@ -20,8 +21,8 @@ constexpr std::string_view SELECT_DEPARTMENTS = R"(
 
 Outcome<void> check_department_change(sql::Database& database, const User& user,
                                       const std::string& department) {
-    TRY(const bool managed, is_managed(database, user.id));
-    if (managed) {
+    TRY(const auto directory, payments::read_provisioning(database, user.id));
+    if (directory.manages_profile()) {
         return fail(PROFILE_MANAGED, msg::department_managed());
     }
     // Joining or leaving such a department could raise the user's own allowance.
@@ -62,17 +63,17 @@ Outcome<void> change_picture(sql::Database& database, const std::string& user_id
 
 Outcome<User> change_profile(sql::Database& database, const std::string& user_id,
                              const ProfileChange& change) {
-    if (change.language && !change.language->empty() &&
-        !language_from(*change.language)) {
-        return fail(INVALID_REQUEST, "the language must be en or ja");
+    if (change.language && !change.language->empty() && !language_from(*change.language)) {
+        return fail(INVALID_REQUEST,
+                    msg::field_not_one_of({.choices = language_codes(), .name = "language"}));
     }
     return sql::transact(database, [&]() -> Outcome<User> {
-        TRY(User user, find_profile(database, user_id));
+        TRY(User user, payments::find_owner(database, user_id));
         // The lock makes the next search read all users again, so it is taken only for a change.
         if (change.reading.value_or(user.reading) != user.reading ||
             change.department.value_or(user.department) != user.department) {
             TRY_VOID(payments::lock_users(database));
-            TRY(user, find_profile(database, user_id));
+            TRY(user, payments::find_owner(database, user_id));
             TRY_VOID(change_indexed_fields(database, user, change));
         }
         if (change.picture) {
@@ -82,27 +83,8 @@ Outcome<User> change_profile(sql::Database& database, const std::string& user_id
             TRY_VOID(database.run("UPDATE people SET language = $2 WHERE id = $1",
                                   {user.id, *change.language}));
         }
-        return find_profile(database, user.id);
+        return payments::find_owner(database, user.id);
     });
-}
-
-Outcome<User> find_profile(sql::Database& database, const std::string& user_id) {
-    TRY(auto user, payments::find_user(database, user_id));
-    if (user && !user->merged_into.empty()) {
-        TRY(user, payments::find_user(database, user->merged_into));
-    }
-    if (!user || user->id == payments::TREASURY_ID) {
-        return fail(USER_NOT_FOUND, msg::user_not_found());
-    }
-    return *std::move(user);
-}
-
-Outcome<bool> is_managed(sql::Database& database, const std::string& user_id) {
-    TRY(const auto rows,
-        database.run(
-            "SELECT 1 FROM scim_users WHERE person = $1 AND EXISTS (SELECT 1 FROM scim_tokens)",
-            {user_id}));
-    return !rows.empty();
 }
 
 Outcome<std::vector<Department>> list_departments(sql::Database& database,

@@ -9,21 +9,14 @@ namespace otento::directory {
 struct ProfileChange {
     std::optional<std::string> reading{};
     std::optional<std::string> department{};
-    std::optional<std::string> picture{};   ///< A picture in base64, or empty to remove it.
-    std::optional<std::string> language{};  ///< "en", "ja", or empty for the company's default.
+    std::optional<std::string> picture{};  ///< A picture in base64, or empty to remove it.
+    std::optional<std::string>
+        language{};  ///< A language's code, or empty for the company's default.
 };
 /// Applies a change completely or not at all, and returns the updated user.
 [[nodiscard]] Outcome<payments::User> change_profile(sql::Database& database,
-                                                               const std::string& user_id,
-                                                               const ProfileChange& change);
-
-/// Returns the user with this ID, or the account into which they were merged. Fails with
-/// USER_NOT_FOUND.
-[[nodiscard]] Outcome<payments::User> find_profile(sql::Database& database,
-                                                             const std::string& user_id);
-/// Returns true if SCIM is enabled and provisions this user.
-[[nodiscard]] Outcome<bool> is_managed(sql::Database& database,
-                                                 const std::string& user_id);
+                                                     const std::string& user_id,
+                                                     const ProfileChange& change);
 
 struct Department {
     std::string name{};
@@ -35,7 +28,7 @@ struct DepartmentQuery {
     size_t limit = 0;
 };
 /// Returns the departments that have enabled users, sorted by name.
-[[nodiscard]] Outcome<std::vector<Department>> list_departments(
-    sql::Database& database, const DepartmentQuery& query);
+[[nodiscard]] Outcome<std::vector<Department>> list_departments(sql::Database& database,
+                                                                const DepartmentQuery& query);
 
 }  // namespace otento::directory

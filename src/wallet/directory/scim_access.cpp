@@ -4,6 +4,7 @@
 #include <wallet/directory/scim_accounts.hpp>
 #include <wallet/payments/audit_log.hpp>
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/provisioning.hpp>
 #include <wallet/payments/role_rules.hpp>
 #include <wallet/payments/user_changes.hpp>
 
@@ -25,7 +26,8 @@ constexpr std::string_view SELECT_GROUPS_OF_MEMBER = R"(
 Role role_of_groups(const ScimContext& context, const std::vector<sql::Row>& rows) {
     Role out = Role::user;
     for (const sql::Row& row : rows) {
-        const payments::GroupKeys keys{row.text("name_key"), row.text("first_name_key"), row.text("external_id")};
+        const payments::GroupKeys keys{row.text("name_key"), row.text("first_name_key"),
+                                       row.text("external_id")};
         out = std::max(out, names_group(context.admin_group, keys)     ? Role::admin
                             : names_group(context.auditor_group, keys) ? Role::auditor
                                                                        : Role::user);
@@ -63,7 +65,7 @@ ScimResult<bool> is_last_admin(const ScimContext& context, const User& account) 
     return true;
 }
 
-ScimResult<void> record_scim_event(const ScimContext& context, const std::string& description) {
+ScimResult<void> record_scim_event(const ScimContext& context, const Message& description) {
     TRY_VOID(payments::record_audit_event(context.database, context.admin, description));
     return {};
 }
@@ -77,16 +79,15 @@ ScimResult<void> cancel_admin_proposal(const ScimContext& context, const std::st
 ScimResult<void> assign_group_role(const ScimContext& context, const User& account, Role role) {
     const payments::UserUpdate change{.role = role, .source = payments::RoleSource::scim};
     if (role == Role::admin) {
-        TRY_VOID(record_scim_event(
-            context,
-            msg::scim_added_admin({.user = account_label(account)})));
+        TRY_VOID(
+            record_scim_event(context, msg::scim_added_admin({.user = account_label(account)})));
         TRY_VOID(
             payments::request_user_update(context.database, context.admin, account.id, change));
         return {};
     }
     TRY_VOID(payments::update_user(context.database, account.id, change));
-    return record_scim_event(
-        context, msg::scim_gave_role({.role = to_string(role), .user = account_label(account)}));
+    return record_scim_event(context, msg::scim_gave_role({.role = label("role", to_string(role)),
+                                                           .user = account_label(account)}));
 }
 
 }  // namespace
@@ -98,7 +99,7 @@ bool may_give_roles(const ScimContext& context) {
 ScimResult<void> enable_account(const ScimContext& context, const std::string& account_id,
                                 bool is_proven) {
     sql::Database& database = context.database;
-    TRY(const User account, find_profile(database, account_id));
+    TRY(const User account, payments::find_owner(database, account_id));
     if (account.active) {
         return {};
     }
@@ -111,21 +112,17 @@ ScimResult<void> enable_account(const ScimContext& context, const std::string& a
     TRY_VOID(require_new_login(context, account));
     TRY_VOID(record_scim_event(context, msg::scim_enabled({.user = account_label(account)})));
     TRY_VOID(payments::mark_as_rehired(database, context.admin, account, is_proven));
-    TRY(const auto in_group,
-        database.run("SELECT 1 FROM scim_users WHERE person = $1 AND group_role = 'admin'",
-                     {account.id}));
-    if (!in_group.empty() && may_give_roles(context)) {
+    TRY(const auto directory, payments::read_provisioning(database, account.id));
+    if (directory.is_admin && may_give_roles(context)) {
         TRY_VOID(payments::propose_admin(database, context.admin, account));
     }
     return {};
 }
 
 ScimResult<void> disable_account(const ScimContext& context, const std::string& account_id) {
-    TRY(const User account, find_profile(context.database, account_id));
-    TRY(const auto active_users,
-        context.database.run("SELECT 1 FROM scim_users WHERE person = $1 AND active = 1",
-                             {account.id}));
-    if (!active_users.empty()) {
+    TRY(const User account, payments::find_owner(context.database, account_id));
+    TRY(const auto directory, payments::read_provisioning(context.database, account.id));
+    if (directory.is_active) {
         return {};
     }
     TRY(const bool is_last, is_last_admin(context, account));
@@ -160,7 +157,8 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
     TRY(const auto groups, database.run(SELECT_GROUPS_OF_MEMBER, {user_id}));
     const Role given = role_of_groups(context, groups);
     const Role earlier =
-        users.empty() ? given : payments::role_from(users[0].text("group_role")).value_or(Role::user);
+        users.empty() ? given
+                      : payments::role_from(users[0].text("group_role")).value_or(Role::user);
     if (given == earlier) {
         return {};
     }
@@ -169,15 +167,15 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
                              "this token cannot give a role, because its creator is no longer an "
                              "administrator; create a new token in the wallet"));
     }
-    TRY(const User account, find_profile(database, users[0].text("person")));
+    TRY(const User account, payments::find_owner(database, users[0].text("person")));
     const payments::RoleGrant grant = payments::apply_group_change(
         {account.role, account.role_source}, {payments::RoleSource::scim, earlier, given});
     if (earlier == Role::admin) {
         TRY(const bool is_last, is_last_admin(context, account));
         if (is_last) {
             TRY_VOID(payments::write_metadata(database, LAST_ADMIN_KEY, user_id));
-            return record_scim_event(
-                context, msg::scim_kept_last_admin({.user = account_label(account)}));
+            return record_scim_event(context,
+                                     msg::scim_kept_last_admin({.user = account_label(account)}));
         }
         TRY_VOID(cancel_admin_proposal(context, account.id));
     }
@@ -203,7 +201,7 @@ ScimResult<void> end_kept_admin_role(const ScimContext& context) {
     }
     TRY(const auto rows, database.run("SELECT person FROM scim_users WHERE id = $1", {user_id}));
     if (!rows.empty()) {
-        TRY(const User account, find_profile(database, rows[0].text()));
+        TRY(const User account, payments::find_owner(database, rows[0].text()));
         TRY(const bool is_last, is_last_admin(context, account));
         if (is_last) {
             return {};

@@ -4,6 +4,7 @@
 #include <wallet/directory/profiles.hpp>
 #include <wallet/payments/audit_log.hpp>
 #include <wallet/payments/employees.hpp>
+#include <wallet/payments/provisioning.hpp>
 #include <wallet/payments/user_changes.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_text.hpp>
@@ -23,22 +24,12 @@ using payments::Evidence;
 using payments::Match;
 using payments::User;
 
-constexpr std::string_view SELECT_EMPLOYMENT = R"(
-    SELECT employee_number, rehired,
-           (SELECT max(active) FROM scim_users WHERE person = $1) AS provisioned,
-           (SELECT count(*) FROM scim_users WHERE person = $1)
-               + (SELECT count(*) FROM scim_deleted_users WHERE person = $1) AS records
-    FROM people WHERE id = $1)";
-
 /// Each finds leavers by the value $1: an employee number, a provider ID, or a user name.
 constexpr std::string_view SELECT_LEAVERS[] = {
     "SELECT id FROM people WHERE employee_number = $1 AND employee_number <> '' LIMIT 10",
     R"(SELECT person FROM scim_deleted_users WHERE external_id = $1
        UNION SELECT person FROM scim_users WHERE external_id = $1 AND active = 0 LIMIT 10)",
     "SELECT person FROM scim_deleted_users WHERE name_key = $1 LIMIT 10"};
-
-/// The value of `rehired` while it is unknown whether the same person has returned.
-constexpr int64_t UNPROVEN_REHIRE = 2;
 
 /// The first UTF-8 byte of kana, kanji and hangul is at least this.
 constexpr uint8_t FIRST_CJK_LEAD_BYTE = 0xe3;
@@ -86,27 +77,25 @@ ScimResult<bool> is_own_account(const ScimContext& context, const EmailHolder& h
     }
     // A former address may belong to a new employee by now, unless a merge made it a former one.
     // The directory has the current address of an account that it provisions.
-    TRY(const auto provisioned,
-        context.database.run("SELECT 1 FROM scim_users WHERE person = $1", {holder.user.id}));
+    TRY(const auto directory, payments::read_provisioning(context.database, holder.user.id));
     TRY(const auto merged, payments::merged_accounts(context.database, holder.user.id));
-    return provisioned.empty() && std::ranges::any_of(merged, [&](const User& duplicate) {
-               return payments::normalize_email(duplicate.email) == email;
-           });
+    return !directory.has_record && std::ranges::any_of(merged, [&](const User& duplicate) {
+        return payments::normalize_email(duplicate.email) == email;
+    });
 }
 
 /// Completes the evidence about an account with what the wallet has stored, and decides.
 /// @param number  The employee number that the request gives the person, or an empty string.
 ScimResult<AccountMatch> judge(const ScimContext& context, User account, std::string_view number,
                                Evidence evidence) {
-    TRY(const auto rows, context.database.run(SELECT_EMPLOYMENT, {account.id}));
-    const sql::Row& row = rows[0];
-    const bool is_provisioned = row.flag("provisioned");
-    evidence.owner_left = row.number("rehired") == UNPROVEN_REHIRE ||
-                          (!account.active && !is_provisioned && row.flag("records"));
-    evidence.employee_number = compare_known(row.text("employee_number"), number);
+    TRY(const auto directory, payments::read_provisioning(context.database, account.id));
+    TRY(const auto employment, payments::read_employment(context.database, account.id));
+    evidence.owner_left = employment.rehire == payments::Rehire::unproven ||
+                          (!account.active && !directory.is_active && directory.had_record);
+    evidence.employee_number = compare_known(employment.number, number);
     TRY(evidence, payments::with_account_use(context.database, account, evidence));
     // A second SCIM user for a provisioned account is rejected, whoever it describes.
-    const bool is_taken = is_provisioned && !evidence.same_record;
+    const bool is_taken = directory.is_active && !evidence.same_record;
     return AccountMatch{
         .account = std::move(account),
         .match = is_taken ? Match::same_person : match_person(evidence),
@@ -148,7 +137,7 @@ ScimResult<void> match_leavers(const ScimContext& context, const Resource& user,
         }
         TRY(const auto rows, context.database.run(SELECT_LEAVERS[i], {keys[i].first}));
         for (const sql::Row& row : rows) {
-            TRY(User account, find_profile(context.database, row.text()));
+            TRY(User account, payments::find_owner(context.database, row.text()));
             if (!account.active) {
                 Evidence evidence = keys[i].second;
                 evidence.name = compare_names(account, user);
@@ -175,8 +164,9 @@ ScimResult<void> copy_address(const ScimContext& context, const User& account,
                 return {};
             }
         } else if (is_changed && holder.state == EmailState::current && holder.user.active) {
-            TRY(const bool is_provisioned, is_managed(context.database, holder.user.id));
-            if (is_provisioned) {
+            TRY(const auto directory,
+                payments::read_provisioning(context.database, holder.user.id));
+            if (directory.manages_profile()) {
                 return Err(
                     ScimError(UNIQUENESS, fmt::format("another User has the address {}", email)));
             }
@@ -220,7 +210,7 @@ ScimResult<std::optional<AccountMatch>> match_account(const ScimContext& context
 ScimResult<AccountMatch> match_linked_account(const ScimContext& context,
                                               const std::string& account_id,
                                               const UserTransition& user) {
-    TRY(User account, find_profile(context.database, account_id));
+    TRY(User account, payments::find_owner(context.database, account_id));
     const Evidence evidence{
         .provider_id = compare_known(user.before.text("externalId"), user.after.text("externalId")),
         .name = compare_known(name_of(user.before), name_of(user.after)),
@@ -257,16 +247,12 @@ ScimResult<User> create_account(const ScimContext& context, const Resource& user
 
 ScimResult<void> copy_attributes(const ScimContext& context, const std::string& account_id,
                                  const UserTransition& user) {
-    TRY(const User before, find_profile(context.database, account_id));
+    TRY(const User before, payments::find_owner(context.database, account_id));
     User after = before;
     // An unchanged name does not replace one that an import has supplied since.
     if (std::string name = name_of(user.after);
         !name.empty() && (name != name_of(user.before) || !before.named_by_hr)) {
-        if (!before.named_by_hr && before.name != name && !before.name.contains('@')) {
-            after.login_name = before.name;
-        }
-        after.name = std::move(name);
-        after.named_by_hr = true;
+        after.take_hr_name(std::move(name));
     }
     if (const std::string& number = user.after.text("employeeNumber"); !number.empty()) {
         TRY_VOID(context.database.run("UPDATE people SET employee_number = $2 WHERE id = $1",
@@ -282,7 +268,9 @@ ScimResult<void> copy_attributes(const ScimContext& context, const std::string& 
         if (!user.before.values.empty()) {
             TRY_VOID(payments::record_audit_event(
                 context.database, context.admin,
-                msg::scim_changed_profile({.department = after.department, .name = after.name, .user = account_label(before)})));
+                msg::scim_changed_profile({.department = after.department,
+                                           .name = after.name,
+                                           .user = account_label(before)})));
         }
     }
     const std::string& tag = user.after.text("preferredLanguage");

@@ -5,6 +5,6 @@
 namespace otento::directory {
 
 ScimError::ScimError(Error error)
-    : status(api::error_response(error).status), detail(std::move(error.text)) {}
+    : status(api::error_response(error).status), detail(error.text.english()) {}
 
 }  // namespace otento::directory

@@ -77,7 +77,7 @@ bool serve_scim(api::Context& context, const net::HttpRequest& http,
             respond(response ? *std::move(response) : scim_error_response(response.error()));
         });
     if (!queued) {
-        respond(scim_error_response({429, msg::too_many_waiting()}));
+        respond(scim_error_response({429, msg::too_many_waiting().english()}));
     }
     return true;
 }

@@ -53,19 +53,17 @@ Outcome<std::optional<User>> use_scim_token(sql::Database& database, std::string
     if (now - rows[0].number("used_ms") >= TOKEN_USE_PRECISION_MS) {
         TRY_VOID(database.run("UPDATE scim_tokens SET used_ms = $2 WHERE hash = $1", {hash, now}));
     }
-    TRY(User creator, find_profile(database, rows[0].text("person")));
+    TRY(User creator, payments::find_owner(database, rows[0].text("person")));
     return std::optional(std::move(creator));
 }
 
 Outcome<ScimStatus> read_scim_status(sql::Database& database) {
-    TRY(const auto counts,
-        database.run(
-            "SELECT (SELECT count(*) FROM scim_users) AS users, (SELECT count(*) FROM scim_groups) AS user_groups"));
-    ScimStatus out{.users = counts[0].natural("users"),
-                   .groups = counts[0].natural("user_groups")};
+    TRY(const auto counts, database.run("SELECT (SELECT count(*) FROM scim_users) AS users, "
+                                        "(SELECT count(*) FROM scim_groups) AS user_groups"));
+    ScimStatus out{.users = counts[0].natural("users"), .groups = counts[0].natural("user_groups")};
     TRY(const auto rows, database.run("SELECT person, created_ms, used_ms FROM scim_tokens"));
     if (!rows.empty()) {
-        TRY(out.creator, find_profile(database, rows[0].text("person")));
+        TRY(out.creator, payments::find_owner(database, rows[0].text("person")));
         out.created_ms = rows[0].natural("created_ms");
         out.last_request_ms = rows[0].natural("used_ms");
     }

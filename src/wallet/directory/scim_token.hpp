@@ -7,14 +7,13 @@ namespace otento::directory {
 
 /// Creates the token, which replaces an earlier one, and returns its secret.
 [[nodiscard]] Outcome<std::string> create_scim_token(sql::Database& database,
-                                                               const payments::User& admin);
+                                                     const payments::User& admin);
 /// Deletes the token. Provisioned users and groups stay.
-[[nodiscard]] Outcome<void> delete_scim_token(sql::Database& database,
-                                                        const payments::User& admin);
+[[nodiscard]] Outcome<void> delete_scim_token(sql::Database& database, const payments::User& admin);
 /// Returns the administrator who created a token, or nothing if the token is not the current one.
 /// Records the time of the request.
-[[nodiscard]] Outcome<std::optional<payments::User>> use_scim_token(
-    sql::Database& database, std::string_view token);
+[[nodiscard]] Outcome<std::optional<payments::User>> use_scim_token(sql::Database& database,
+                                                                    std::string_view token);
 
 struct ScimStatus {
     std::optional<payments::User> creator{};  ///< Has no value while there is no token.

@@ -93,9 +93,8 @@ ScimResult<payments::User> choose_account(const ScimContext& context, const Reso
 ScimResult<void> start_provisioning(const ScimContext& context, const payments::User& account,
                                     const Resource& user, const std::optional<AccountMatch>& found,
                                     bool is_active) {
-    TRY_VOID(
-        payments::record_audit_event(context.database, context.admin,
-                                     msg::scim_provisioned({.user = account_label(account)})));
+    TRY_VOID(payments::record_audit_event(context.database, context.admin,
+                                          msg::scim_provisioned({.user = account_label(account)})));
     // An account that an administrator has disabled stays disabled.
     if (!is_active) {
         TRY_VOID(disable_account(context, account.id));

@@ -93,7 +93,8 @@ Outcome<Approval> post_approval(Request& request, const ProposalId& in) {
     }
     TRY(const std::string name, payments::find_action_kind(request.database, in.id));
     const api::ProposalKind* const kind = find_proposal_kind(name);
-    return Approval((kind != nullptr ? kind->respond : api::respond_to_submission)(request, submission));
+    return Approval(
+        (kind != nullptr ? kind->respond : api::respond_to_submission)(request, submission));
 }
 
 Outcome<api::Nothing> post_withdrawal(Request& request, const ProposalId& in) {

@@ -76,12 +76,29 @@ std::vector<std::string> audit_row(const payments::AuditEvent& event, const Requ
     const Language language = request.language();
     if (language == Language{}) {
         return {payments::format_time("%Y-%m-%d %H:%M:%S", event.at_ms, cctz::utc_time_zone()),
-                admin, event.admin_email, event.step, event.action.kind, proposer, user, amount,
-                people, event.outcome, event.description.english(), event.cursor};
+                admin,
+                event.admin_email,
+                event.step,
+                event.action.kind,
+                proposer,
+                user,
+                amount,
+                people,
+                event.outcome,
+                event.description.english(),
+                event.cursor};
     }
-    return {payments::format_time(msg::export_time_format().in(language), event.at_ms, zone), admin,
-            event.admin_email, event.description.in(language), proposer, user, amount, people,
-            label("outcome", event.outcome).in(language), event.cursor, event.description.english()};
+    return {payments::format_time(msg::export_time_format().in(language), event.at_ms, zone),
+            admin,
+            event.admin_email,
+            event.description.in(language),
+            proposer,
+            user,
+            amount,
+            people,
+            label("result", event.outcome).in(language),
+            event.cursor,
+            event.description.english()};
 }
 
 Outcome<net::HttpResponse> get_audit_events_csv(Request& request, const EventSearch& in) {
@@ -101,7 +118,8 @@ Outcome<net::HttpResponse> get_audit_events_csv(Request& request, const EventSea
             query.before = event.cursor;
         }
         if (rows.size() - 1 > AUDIT_EXPORT_ROWS_MAX) {
-            return fail(INVALID_REQUEST, msg::audit_export_too_large({.max = AUDIT_EXPORT_ROWS_MAX}));
+            return fail(INVALID_REQUEST,
+                        msg::audit_export_too_large({.max = AUDIT_EXPORT_ROWS_MAX}));
         }
         more = std::ssize(events) == AUDIT_EXPORT_PAGE;
     }

@@ -29,13 +29,15 @@ struct Audit : payments::Reconciliation {
 };
 void describe(Output& out, const Audit& audit) {
     const auto compared = api::views_of<ComparedAccount, payments::Account>;
-    out.type("Audit").field("agrees", audit.matches() && audit.mismatches.empty() && !audit.index.behind,
+    out.type("Audit").field("agrees",
+                            audit.matches() && audit.mismatches.empty() && !audit.index.behind,
                             "True if everything matches, and the wallet is not behind the chain");
     out.field("supply", audit.supply).field("counted", audit.computed).field("block", audit.block);
     out.field("behind", audit.index.behind).field("blocksBehind", audit.index.blocks_behind());
     out.field("next", audit.next).field("accounts", compared(audit.accounts));
     out.field("ownerless", compared(audit.ownerless), "Addresses that hold coins and have no user");
-    out.field("mismatches", compared(audit.mismatches), "What the continuous check has found on any page");
+    out.field("mismatches", compared(audit.mismatches),
+              "What the continuous check has found on any page");
 }
 
 /// Returns the index's status. It first waits for an index that is about to catch up, as it is just
@@ -62,10 +64,10 @@ Outcome<Audit> get_balance_audit(Request& request, const AuditSelection& in) {
     }
     const payments::IndexStatus index = settled_status(context);
     // A program that does not page expects every account in one response.
-    const payments::AuditPage page{
-        .after = after ? to_hex0x(*after) : "",
-        .limit = static_cast<int64_t>(in.limit.value_or(after ? payments::AUDIT_ACCOUNTS_MAX : INT32_MAX)),
-        .at_latest_block = index.behind};
+    const payments::AuditPage page{.after = after ? to_hex0x(*after) : "",
+                                   .limit = static_cast<int64_t>(in.limit.value_or(
+                                       after ? payments::AUDIT_ACCOUNTS_MAX : INT32_MAX)),
+                                   .at_latest_block = index.behind};
     TRY(payments::Reconciliation report, context.with_node([&](coin::NodeClient& node) {
         return payments::reconcile(request.database, node, context.coin, page);
     }));

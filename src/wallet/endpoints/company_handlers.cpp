@@ -34,7 +34,8 @@ void describe(Output& out, const ShownCompany& company) {
         } else if (setting.choices.empty()) {
             out.field(setting.name, company.*setting.text, setting.description);
         } else {
-            out.field(setting.name, api::OneOf{company.*setting.text, setting.choices}, setting.description);
+            out.field(setting.name, api::OneOf{company.*setting.text, setting.choices},
+                      setting.description);
         }
     }
     out.field("values", api::views_of<ShownValue>(company.values));
@@ -48,7 +49,9 @@ Outcome<ShownCompany> get_company(Request& request) {
 
 /// Parses an element of the field `values`: an object, or an ID and two names separated by tabs.
 payments::CompanyValue parse_company_value(std::string_view text) {
-    const auto trimmed = [](std::string_view part) { return std::string(payments::trim_spaces(part)); };
+    const auto trimmed = [](std::string_view part) {
+        return std::string(payments::trim_spaces(part));
+    };
     const auto next = [&] {
         const std::string_view part = text.substr(0, text.find('\t'));
         text.remove_prefix(std::min(text.size(), part.size() + 1));
@@ -76,8 +79,9 @@ struct CompanyChange : Input {
     std::optional<std::string> logo = change("logo", api::PICTURE_FIELD);
     std::string language = choice("language", "The default language", language_codes());
     std::optional<std::vector<std::string>> values = optional_list(
-        "values", "Up to 12 company values: objects with id, name and names, or else strings with "
-                  "the ID, the name and the Japanese name, separated by tabs",
+        "values",
+        "Up to 12 company values: objects with id, name and names, or else strings with "
+        "the ID, the name and the Japanese name, separated by tabs",
         api::Field::Type::objects);
     std::map<std::string_view, std::string> settings = read_settings();
 
@@ -92,7 +96,8 @@ struct CompanyChange : Input {
                 if (const auto value = change(one.name, one.description)) {
                     out[one.name] = payments::trim_spaces(*value);
                 }
-            } else if (auto value = choice(one.name, one.description, one.choices); !value.empty()) {
+            } else if (auto value = choice(one.name, one.description, one.choices);
+                       !value.empty()) {
                 out[one.name] = std::move(value);
             }
         }
@@ -113,12 +118,14 @@ Outcome<ShownCompany> post_company(Request& request, const CompanyChange& in) {
             changes.push_back("language=" + in.language);
         }
         if (in.logo) {
-            TRY(company.logo, payments::replace_image(request.database, "company", company.logo, *in.logo));
+            TRY(company.logo,
+                payments::replace_image(request.database, "company", company.logo, *in.logo));
             changes.emplace_back("logo");
         }
         if (in.values) {
             company.values.clear();
-            std::ranges::transform(*in.values, std::back_inserter(company.values), parse_company_value);
+            std::ranges::transform(*in.values, std::back_inserter(company.values),
+                                   parse_company_value);
             changes.emplace_back("values");
         }
         std::ranges::sort(changes);
@@ -148,7 +155,8 @@ Outcome<net::HttpResponse> get_image(Request& request, const ImageId& in) {
 }  // namespace
 
 void add_company_routes(api::Routes& routes) {
-    routes.get("/api/company", Access::anonymous, "company", get_company, "Get the company's settings");
+    routes.get("/api/company", Access::anonymous, "company", get_company,
+               "Get the company's settings");
     routes.post("/api/admin/company", Access::admin, "changeCompany", post_company,
                 "Change the company's settings; absent fields keep their values");
     routes.get("/api/image", Access::anonymous, "image", get_image,

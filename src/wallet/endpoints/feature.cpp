@@ -32,16 +32,21 @@ Outcome<bool> check_signer(api::Context& context, sql::Database& database) {
 }  // namespace
 
 api::Feature feature() {
-    api::Feature out{.jobs = {{.name = "balance check", .run = api::check_balances},
-                              {.name = "account recovery", .run = api::recover_accounts},
-                              {.name = "merged accounts", .run = sweep_merged_coins},
-                              {.name = "unconfirmed roles", .run = end_old_roles},
-                              {.name = "master key", .interval_ms = 60'000, .run = check_signer},
-                              {.name = "rejection log", .run = api::flush_rejections}}};
-    for (const auto add : {add_user_routes, add_user_admin_routes, add_payment_routes,
-                           add_audit_routes, add_balance_audit_routes, add_admin_routes,
-                           add_approval_routes, add_token_routes, add_status_routes,
-                           add_company_routes}) {
+    api::Feature out{
+        .jobs = {
+            {.name = "balance check",
+             .interval_ms = 5'000,
+             .run = api::check_balances,
+             .is_periodic = true},
+            {.name = "account recovery", .run = api::recover_accounts},
+            {.name = "merged accounts", .run = sweep_merged_coins},
+            {.name = "unconfirmed roles", .run = end_old_roles},
+            {.name = "master key", .interval_ms = 60'000, .run = check_signer, .is_periodic = true},
+            {.name = "rejection log", .run = api::flush_rejections}}};
+    for (const auto add :
+         {add_user_routes, add_user_admin_routes, add_payment_routes, add_audit_routes,
+          add_balance_audit_routes, add_admin_routes, add_approval_routes, add_token_routes,
+          add_status_routes, add_company_routes}) {
         add(out.routes);
     }
     return out;

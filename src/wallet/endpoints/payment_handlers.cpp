@@ -11,8 +11,9 @@ namespace {
 using payments::Payment;
 
 struct Subscribe : Input {
-    std::string since = optional("since", "The field 'changes' of /api/me; the stream reports "
-                                          "payment and balance changes made since then");
+    std::string since = optional("since",
+                                 "The field 'changes' of /api/me; the stream reports "
+                                 "payment and balance changes made since then");
     std::string feed = optional("feed", "1 to get the event 'feed' for new public bonuses");
     std::string notifications =
         optional("notifications", "1 to get the event 'notification' for your new notifications");
@@ -39,7 +40,7 @@ struct Pay : Input {
 struct Transfer : Pay {
     std::string message = optional("message", "A private message to the recipient");
 };
-struct Bonus : Pay {
+struct SingleBonus : Pay {
     std::string message = required("message", "The reason for the bonus, which all users can read");
     std::string category = optional("category", "Up to 32 bytes, such as 'teamwork'");
 };
@@ -51,16 +52,13 @@ Outcome<api::Sent<Payment>> post_transfer(Request& request, const Transfer& in) 
          .amount = in.coins,
          .note = in.message,
          .idempotency_key = request.idempotency_key()},
-        [send = request.send](const Outcome<payments::Gift>& paid) {
+        [send = request.send](const Outcome<payments::Accepted>& paid) {
             paid ? static_cast<void>(send(paid->payments[0])) : send.reject(paid.error());
         }));
     return api::Sent<Payment>{};
 }
 
-Outcome<api::Sent<Payment>> post_bonus(Request& request, const Bonus& in) {
-    if (in.category == payments::REACTION_CATEGORY) {
-        return fail(INVALID_REQUEST, msg::category_reserved());
-    }
+Outcome<api::Sent<Payment>> post_bonus(Request& request, const SingleBonus& in) {
     // Clients of this route expect a failed payment if the allowance is too small.
     Payment rejected{.kind = payments::Kind::bonus,
                      .receiver = in.to,
@@ -76,7 +74,7 @@ Outcome<api::Sent<Payment>> post_bonus(Request& request, const Bonus& in) {
          .category = in.category,
          .message = in.message,
          .idempotency_key = request.idempotency_key()},
-        [send = request.send, rejected](const Outcome<payments::Gift>& given) mutable {
+        [send = request.send, rejected](const Outcome<payments::Accepted>& given) mutable {
             if (given || given.error().code == ALLOWANCE_EXCEEDED) {
                 rejected.failure = given ? Message() : given.error().text;
                 send(given ? given->payments[0] : rejected);

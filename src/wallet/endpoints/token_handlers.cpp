@@ -9,8 +9,9 @@ struct TokenName : Input {
 };
 struct TokenTerms : TokenName {
     std::vector<std::string> scopes =
-        list("scopes", "One or more of read, pay, bonus, metrics and admin. The scope office is a "
-                       "deprecated alias of admin");
+        list("scopes",
+             "One or more of read, pay, bonus, metrics and admin. The scope office is a "
+             "deprecated alias of admin");
     uint64_t days = number("days", "Its lifetime; 90 by default", 1, payments::TOKEN_DAYS_MAX)
                         .value_or(payments::TOKEN_DAYS_DEFAULT);
 };
@@ -23,7 +24,9 @@ Outcome<api::NewToken> post_token(Request& request, const TokenTerms& in) {
 
 struct ListedToken : payments::Token {};
 void describe(Output& out, const ListedToken& token) {
-    out.type("Token").field("name", token.name).field("scopes", token.scopes, "Separated by spaces");
+    out.type("Token")
+        .field("name", token.name)
+        .field("scopes", token.scopes, "Separated by spaces");
     out.field("atMs", token.created_ms).field("expiresMs", token.expires_ms, "0 means never");
 }
 
@@ -41,7 +44,8 @@ Outcome<api::Nothing> post_token_revocation(Request& request, const TokenName& i
 
 void add_token_routes(api::Routes& routes) {
     constexpr api::RouteOptions BROWSER_ONLY{.rejects_api_tokens = true};
-    routes.get("/api/tokens", Access::user, "tokens", get_tokens, "List your API tokens", BROWSER_ONLY);
+    routes.get("/api/tokens", Access::user, "tokens", get_tokens, "List your API tokens",
+               BROWSER_ONLY);
     routes.post("/api/tokens", Access::user, "createToken", post_token,
                 "Create an API token for the header 'Authorization: Bearer TOKEN'", BROWSER_ONLY);
     routes.post("/api/tokens/revoke", Access::user, "revokeToken", post_token_revocation,

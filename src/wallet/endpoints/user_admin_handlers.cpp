@@ -34,7 +34,8 @@ struct UserFields : Input {
     std::optional<std::string> department = change("department", "Empty removes the department");
 };
 
-Outcome<payments::UserChangeResult> apply_user_fields(const Request& request, const UserFields& in) {
+Outcome<payments::UserChangeResult> apply_user_fields(const Request& request,
+                                                      const UserFields& in) {
     if (in.department) {
         TRY(User user, payments::change_department(request.database, request.caller(), in.person,
                                                    *in.department));
@@ -68,7 +69,8 @@ struct DuplicatesPage : Input {
 };
 
 Outcome<std::vector<Duplicates>> get_duplicates(Request& request, const DuplicatesPage& in) {
-    TRY(auto groups, payments::list_duplicates(request.database, in.after, DUPLICATE_GROUPS_MAX + 1));
+    TRY(auto groups,
+        payments::list_duplicates(request.database, in.after, DUPLICATE_GROUPS_MAX + 1));
     auto out = api::views_of<Duplicates>(std::move(groups));
     if (std::ssize(out) > DUPLICATE_GROUPS_MAX) {
         out.pop_back();
@@ -86,13 +88,16 @@ struct MergeFields : Input {
 Outcome<Progress> post_merge(Request& request, const MergeFields& in) {
     TRY(const auto result, payments::request_merge(request.database, request.caller(), in.merge));
     request.context.wake_jobs();
-    return result.proposal_id.empty() ? Progress{"merged"} : Progress{"proposed", result.proposal_id};
+    return result.proposal_id.empty() ? Progress{"merged"}
+                                      : Progress{"proposed", result.proposal_id};
 }
 
 struct UserChange : payments::UserProposal {};
 void describe(Output& out, const UserChange& change) {
     const char* const kind = change.kept ? "merge" : change.email.empty() ? "admin" : "address";
-    out.type("UserChange").field("id", change.id).field("kind", api::OneOf{kind, "merge|admin|address"});
+    out.type("UserChange")
+        .field("id", change.id)
+        .field("kind", api::OneOf{kind, "merge|admin|address"});
     out.field("email", change.email).field("proposer", change.proposer).field("user", change.user);
     out.field("into", change.kept).field("atMs", change.created_ms);
 }
@@ -104,7 +109,8 @@ Outcome<std::vector<UserChange>> get_user_proposals(Request& request) {
 
 using UserApproval = api::Sent<api::Nothing, Progress>;
 Outcome<UserApproval> post_user_approval(Request& request, const ProposalId& in) {
-    TRY(const std::string id, payments::approve_user_proposal(request.database, request.caller(), in.id));
+    TRY(const std::string id,
+        payments::approve_user_proposal(request.database, request.caller(), in.id));
     request.context.wake_jobs();
     return id.empty() ? UserApproval(request.send(api::Nothing{}))
                       : UserApproval(request.send(Progress{"proposed", id}));
@@ -121,17 +127,20 @@ void add_user_admin_routes(api::Routes& routes) {
     routes.post("/api/admin/import", Access::admin, "importPeople", post_user_import,
                 "Import users from a file with the columns name and email, and optionally "
                 "department and reading");
-    routes.post("/api/admin/user", Access::admin, "changeUser", post_user_update,
-                "Change a user's role or department, or enable or disable the account",
-                {.details = "While an approval limit is set, adding an administrator is a proposal.",
-                 .alias = {"/api/admin/person", "changePerson"}});
+    routes.post(
+        "/api/admin/user", Access::admin, "changeUser", post_user_update,
+        "Change a user's role or department, or enable or disable the account",
+        {.details = "While an approval limit is set, adding an administrator is a proposal.",
+         .alias = {"/api/admin/person", "changePerson"}});
     routes.get("/api/admin/duplicates", Access::admin, "duplicates", get_duplicates,
                "List up to 200 email addresses that several active accounts share");
-    routes.post("/api/admin/merge", Access::admin, "mergeUsers", post_merge,
-                "Merge a duplicate account into the account to keep, or propose that",
-                {.details = "The coins follow shortly after the merge.", .rejects_api_tokens = true});
-    routes.get("/api/admin/user-changes", Access::admin, "userChanges", get_user_proposals,
-               "List the merges, administrators and addresses that wait for approval, oldest first");
+    routes.post(
+        "/api/admin/merge", Access::admin, "mergeUsers", post_merge,
+        "Merge a duplicate account into the account to keep, or propose that",
+        {.details = "The coins follow shortly after the merge.", .rejects_api_tokens = true});
+    routes.get(
+        "/api/admin/user-changes", Access::admin, "userChanges", get_user_proposals,
+        "List the merges, administrators and addresses that wait for approval, oldest first");
     routes.post("/api/admin/user-changes/approve", Access::admin, "approveUserChange",
                 post_user_approval, "Approve a change to a user",
                 {.details = "Under an approval limit, the wallet's own proposal becomes yours.",

@@ -12,7 +12,6 @@
 namespace otento::endpoints {
 namespace {
 
-
 constexpr uint64_t SEARCH_PAGE_DEFAULT = 20;
 constexpr uint64_t USER_PAGE_MAX = 1'000;
 /// The headers that a reverse proxy adds to a request.
@@ -115,13 +114,15 @@ void describe(Output& out, const Me& me) {
 Outcome<Me> get_me(Request& request) {
     // Read the counter before the balance, so that /api/live reports any change in between.
     Me out{*request.session, request.context.change_count};
-    TRY(out.balances, api::read_balances(request.context, request.database, request.caller().address));
+    TRY(out.balances,
+        api::read_balances(request.context, request.database, request.caller().address));
     return out;
 }
 
 template <bool FOR_ADMIN>
 struct UserSearch : Input {
-    std::string text = optional("find", "Text to search for in names, readings and email addresses");
+    std::string text =
+        optional("find", "Text to search for in names, readings and email addresses");
     uint64_t limit = page_size(FOR_ADMIN ? USER_PAGE_MAX : SEARCH_PAGE_DEFAULT, USER_PAGE_MAX);
     std::string after = page_cursor();
 };
@@ -140,19 +141,19 @@ void describe(Output& out, const ListedUser& user) {
 
 template <bool FOR_ADMIN>
 Outcome<std::vector<ListedUser>> get_users(Request& request, const UserSearch<FOR_ADMIN>& in) {
-    TRY(auto page, payments::list_users(request.database,
-                                        {.text = in.text,
-                                         .include_disabled = FOR_ADMIN,
-                                         .limit = static_cast<int64_t>(in.limit),
-                                         .after = in.after,
-                                         .excluded_id = FOR_ADMIN ? "" : request.caller().id,
-                                         .cache = &request.context.user_texts}));
+    TRY(auto page,
+        payments::list_users(request.database, {.text = in.text,
+                                                .include_disabled = FOR_ADMIN,
+                                                .limit = static_cast<int64_t>(in.limit),
+                                                .after = in.after,
+                                                .excluded_id = FOR_ADMIN ? "" : request.caller().id,
+                                                .cache = &request.context.user_texts}));
     auto out = api::views_of<ListedUser>(std::move(page.users));
     if (!page.next.empty() && !out.empty()) {
         out.back().next = page.next;
-        out.back().link = fmt::format("<?find={}&limit={}&after={}>; rel=\"next\"",
-                                      identity::url_encode(in.text), in.limit,
-                                      identity::url_encode(page.next));
+        out.back().link =
+            fmt::format("<?find={}&limit={}&after={}>; rel=\"next\"", identity::url_encode(in.text),
+                        in.limit, identity::url_encode(page.next));
     }
     return out;
 }

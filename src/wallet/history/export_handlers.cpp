@@ -53,12 +53,20 @@ uint256 allowance_used_by(const payments::Entry& entry) {
 /// Returns a row for programs. Spreadsheets refer to columns by position, so new ones go last.
 std::vector<std::string> history_row(const payments::Entry& entry, unsigned decimals) {
     const Movement movement = movement_of(entry);
-    return {utc_time_text(entry.at_ms / 1000), entry.kind, money::text_cell(entry.sender),
-            money::text_cell(entry.receiver), history_cell(movement.received, decimals),
-            history_cell(movement.sent, decimals), money::text_cell(entry.category),
-            money::text_cell(entry.note), entry.type,
-            history_cell(allowance_used_by(entry), decimals), entry.payment_id, entry.transaction,
-            entry.from.address, entry.to.address};
+    return {utc_time_text(entry.at_ms / 1000),
+            entry.kind,
+            money::text_cell(entry.sender),
+            money::text_cell(entry.receiver),
+            history_cell(movement.received, decimals),
+            history_cell(movement.sent, decimals),
+            money::text_cell(entry.category),
+            money::text_cell(entry.note),
+            entry.type,
+            history_cell(allowance_used_by(entry), decimals),
+            entry.payment_id,
+            entry.transaction,
+            entry.from.address,
+            entry.to.address};
 }
 constexpr std::string_view HISTORY_HEADINGS =
     "time,kind,from,to,received,sent,category,message,type,allowance_used,id,transaction,"
@@ -73,8 +81,12 @@ void translate_row(std::vector<std::string>& row, const payments::Entry& entry,
     row[KIND] = label("entry", is_reaction ? "reaction" : entry.type).in(language);
     row[FROM] = entry.type == "mint" ? treasury : row[FROM];
     row[TO] = entry.type == "burn" ? treasury : row[TO];
-    row[CATEGORY] = is_reaction ? "" : money::text_cell(company.value_name(entry.category, language));
-    row[TYPE] = label("entry", entry.reversed ? "reversed" : entry.hidden ? "hidden" : "").in(language);
+    row[CATEGORY] =
+        is_reaction ? "" : money::text_cell(company.value_name(entry.category, language));
+    row[TYPE] = label("entry", entry.reversed ? "reversed"
+                               : entry.hidden ? "hidden"
+                                              : "")
+                    .in(language);
 }
 
 Outcome<net::HttpResponse> get_history_csv(Request& request, const HistorySearch& in) {
@@ -86,8 +98,9 @@ Outcome<net::HttpResponse> get_history_csv(Request& request, const HistorySearch
     const bool translates = language != Language{};
     const cctz::time_zone zone = company.zone();
     const std::string time_format = msg::export_time_format().in(language);
-    money::Table table{money::headings(
-        translates ? msg::history_headings({.zone = company.time_zone}).in(language) : HISTORY_HEADINGS)};
+    money::Table table{
+        money::headings(translates ? msg::history_headings({.zone = company.time_zone}).in(language)
+                                   : HISTORY_HEADINGS)};
     for (const payments::Entry& entry : entries) {
         std::vector<std::string>& row = table.emplace_back(history_row(entry, decimals));
         if (translates) {

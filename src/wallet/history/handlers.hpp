@@ -15,13 +15,15 @@ void add_proof_routes(api::Routes& routes);
 
 struct TimeRange : api::Input {
     payments::HistoryFilter range{
-        .from_ms = number("from", "The start of the time range, inclusive", 0, INT64_MAX).value_or(0),
+        .from_ms =
+            number("from", "The start of the time range, inclusive", 0, INT64_MAX).value_or(0),
         .to_ms = number("to", "Its end, exclusive", 0, INT64_MAX).value_or(INT64_MAX),
         .before = optional("before", "The field 'cursor' of the last entry on the previous page")};
 };
 struct HistorySearch : TimeRange {
     std::string kind = choice("kind", "Selects one type of entry", "bonus|transfer|mint|burn");
-    std::string person = optional("person", "Selects the entries with this user as the other party");
+    std::string person =
+        optional("person", "Selects the entries with this user as the other party");
 
     [[nodiscard]] Outcome<payments::HistoryFilter> filter(sql::Database& database) const;
 };

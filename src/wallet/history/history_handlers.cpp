@@ -6,6 +6,24 @@
 #include <wallet/payments/events.hpp>
 #include <wallet/payments/images.hpp>
 
+namespace otento::api {
+static void describe(api::Output& out, const payments::Entry& entry) {
+    out.type("Entry").field("cursor", entry.cursor);
+    out.field("kind", api::OneOf{entry.kind, "transfer|bonus"}, "Mints and burns are transfers");
+    out.field("type", api::OneOf{entry.type, "transfer|bonus|mint|burn"});
+    out.field("id", entry.payment_id).field("transaction", entry.transaction);
+    out.field("fromId", entry.from.id).field("fromAddress", entry.from.address);
+    out.field("toId", entry.to.id).field("toAddress", entry.to.address);
+    out.field("from", entry.sender).field("to", entry.receiver).field("outgoing", entry.outgoing);
+    out.field("amount", entry.amount).field("category", entry.category);
+    out.field("message", entry.note).field("atMs", entry.at_ms);
+    out.field("fromPicture", payments::image_url(entry.from.picture));
+    out.field("toPicture", payments::image_url(entry.to.picture));
+    out.field("post", entry.post).field("hidden", entry.hidden).field("reversed", entry.reversed);
+}
+
+}  // namespace otento::api
+
 namespace otento::history {
 namespace {
 
@@ -13,18 +31,6 @@ using payments::Entry;
 using payments::User;
 
 constexpr int64_t HISTORY_PAGE_SIZE = 50;
-
-/// Returns the user with this ID or, for a merged duplicate, the account that was kept.
-Outcome<User> history_user(sql::Database& database, const std::string& id) {
-    TRY(auto user, payments::find_user(database, id));
-    if (user && !user->merged_into.empty()) {
-        TRY(user, payments::find_user(database, std::string(user->merged_into)));
-    }
-    if (!user) {
-        return fail(USER_NOT_FOUND, msg::user_not_found());
-    }
-    return *std::move(user);
-}
 
 /// Removes the ledger addresses of other users, unless the caller may see them.
 void hide_colleague_addresses(const Request& request, std::vector<Entry>& entries) {
@@ -57,9 +63,10 @@ struct UserHistorySearch : HistorySearch {
 };
 
 Outcome<std::vector<Entry>> get_user_history(Request& request, const UserHistorySearch& in) {
-    TRY(const User user, history_user(request.database, in.user));
+    TRY(const User user, payments::find_owner(request.database, in.user));
     TRY(const auto filter, in.filter(request.database));
-    TRY(auto entries, payments::read_merged_history(request.database, user, filter, HISTORY_PAGE_SIZE));
+    TRY(auto entries,
+        payments::read_merged_history(request.database, user, filter, HISTORY_PAGE_SIZE));
     for (Entry& entry : entries) {
         entry.note = entry.kind == "bonus" ? entry.note : "";
     }
@@ -92,29 +99,17 @@ Outcome<payments::Payment> get_payment(Request& request, const PaymentId& in) {
 
 }  // namespace
 
-static void describe(api::Output& out, const Entry& entry) {
-    out.type("Entry").field("cursor", entry.cursor);
-    out.field("kind", api::OneOf{entry.kind, "transfer|bonus"}, "Mints and burns are transfers");
-    out.field("type", api::OneOf{entry.type, "transfer|bonus|mint|burn"});
-    out.field("id", entry.payment_id).field("transaction", entry.transaction);
-    out.field("fromId", entry.from.id).field("fromAddress", entry.from.address);
-    out.field("toId", entry.to.id).field("toAddress", entry.to.address);
-    out.field("from", entry.sender).field("to", entry.receiver).field("outgoing", entry.outgoing);
-    out.field("amount", entry.amount).field("category", entry.category);
-    out.field("message", entry.note).field("atMs", entry.at_ms);
-    out.field("fromPicture", payments::image_url(entry.from.picture));
-    out.field("toPicture", payments::image_url(entry.to.picture));
-    out.field("post", entry.post).field("hidden", entry.hidden).field("reversed", entry.reversed);
-}
-
 Outcome<payments::HistoryFilter> HistorySearch::filter(sql::Database& database) const {
     using enum payments::EntryType;
     payments::HistoryFilter out = range;
     if (!kind.empty()) {
-        out.type = kind == "bonus" ? bonus : kind == "mint" ? mint : kind == "burn" ? burn : transfer;
+        out.type = kind == "bonus"  ? bonus
+                   : kind == "mint" ? mint
+                   : kind == "burn" ? burn
+                                    : transfer;
     }
     if (!person.empty()) {
-        TRY(const User other, history_user(database, person));
+        TRY(const User other, payments::find_owner(database, person));
         TRY(const auto duplicates, payments::merged_accounts(database, other.id));
         out.counterparts.push_back(other.address);
         for (const User& duplicate : duplicates) {
@@ -124,8 +119,8 @@ Outcome<payments::HistoryFilter> HistorySearch::filter(sql::Database& database) 
     return out;
 }
 
-Outcome<std::vector<Entry>> read_own_history(
-    const Request& request, const payments::HistoryFilter& filter, int64_t limit) {
+Outcome<std::vector<Entry>> read_own_history(const Request& request,
+                                             const payments::HistoryFilter& filter, int64_t limit) {
     TRY(auto entries,
         payments::read_merged_history(request.database, request.caller(), filter, limit));
     const bool is_admin = request.caller().role == payments::Role::admin;

@@ -92,7 +92,7 @@ bool means_no_groups(Value claims, const ProviderOptions& options, bool is_login
 }
 
 /// Fails if a token names another application as the one that requested it.
-Result<void, std::string> check_client(Value claims, const ProviderOptions& options) {
+Result<void, Message> check_client(Value claims, const ProviderOptions& options) {
     // These are the claims of OpenID Connect, of RFC 9068, of Okta and of Entra ID's version 1.
     for (const std::string_view name : {"azp", "client_id", "cid", "appid"}) {
         const std::string client = string_claim(claims, name);
@@ -133,8 +133,8 @@ std::string url_encode(std::string_view text) {
     return out;
 }
 
-Result<Identity, std::string> read_identity_claims(const std::string& payload,
-                                                   const ProviderOptions& options, bool is_login) {
+Result<Identity, Message> read_identity_claims(const std::string& payload,
+                                               const ProviderOptions& options, bool is_login) {
     const auto claims = jsonrpc::parse(payload);
     if (!claims || text_of(claims->root(), "sub").empty()) {
         return Err(std::string(
@@ -161,7 +161,7 @@ Result<Identity, std::string> read_identity_claims(const std::string& payload,
     return out;
 }
 
-Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
+Result<std::shared_ptr<Provider::Metadata>, Message> Provider::metadata() {
     auto known = metadata_.with([](const auto& metadata) { return metadata; });
     if (known) {
         return known;
@@ -205,8 +205,8 @@ Result<std::shared_ptr<Provider::Metadata>, std::string> Provider::metadata() {
     return out;
 }
 
-Result<std::string, std::string> Provider::login_url(const std::string& state,
-                                                     const std::string& secret) {
+Result<std::string, Message> Provider::login_url(const std::string& state,
+                                                 const std::string& secret) {
     TRY(const auto provider, metadata());
     return fmt::format(
         "{}{}response_type=code&client_id={}&redirect_uri={}&scope={}&state={}&nonce={}&code_"
@@ -218,7 +218,7 @@ Result<std::string, std::string> Provider::login_url(const std::string& state,
         challenge_of(secret));
 }
 
-Result<Identity, std::string> Provider::redeem(const std::string& code, const std::string& secret) {
+Result<Identity, Message> Provider::redeem(const std::string& code, const std::string& secret) {
     TRY(const auto provider, metadata());
     const std::string form = fmt::format(
         "grant_type=authorization_code&code={}&redirect_uri={}&client_id={}&code_verifier={}",
@@ -270,7 +270,7 @@ Result<std::string, std::string> Provider::request_token(const Metadata& provide
     return second ? std::move(second) : std::move(first);
 }
 
-Result<Identity, std::string> Provider::identify(const std::string& token) {
+Result<Identity, Message> Provider::identify(const std::string& token) {
     TRY(const auto provider, metadata());
     if (std::string error = provider->authorizer->rejection("Bearer " + token); !error.empty()) {
         return Err(std::move(error));
@@ -280,8 +280,8 @@ Result<Identity, std::string> Provider::identify(const std::string& token) {
     return apply_email_trust(std::move(user), options);
 }
 
-Result<void, std::string> Provider::add_user_info(Identity& user, const std::string& url,
-                                                  const std::string& access_token) const {
+Result<void, Message> Provider::add_user_info(Identity& user, const std::string& url,
+                                              const std::string& access_token) const {
     TRY(const std::string response, net::fetch(url, {.bearer = access_token}));
     TRY(Identity more, read_identity_claims(response, options));
     if (more.subject != user.subject) {

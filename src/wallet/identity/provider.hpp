@@ -6,6 +6,7 @@
 #include <common/base/inbox.hpp>
 #include <common/base/result.hpp>
 #include <common/jwt/authorizer.hpp>
+#include <wallet/messages/ids.hpp>
 
 #include <memory>
 #include <optional>
@@ -59,9 +60,9 @@ struct Identity {
 };
 /// Reads a user's identity from the JSON claims of a token. Fails if the provider issued the token
 /// to an application that `options` does not list.
-[[nodiscard]] Result<Identity, std::string> read_identity_claims(const std::string& payload,
-                                                                 const ProviderOptions& options,
-                                                                 bool is_login = false);
+[[nodiscard]] Result<Identity, Message> read_identity_claims(const std::string& payload,
+                                                             const ProviderOptions& options,
+                                                             bool is_login = false);
 
 /// The client of one identity provider. Thread-safe. It fetches the discovery document on first
 /// use, so the provider may start after the wallet.
@@ -73,15 +74,15 @@ class Provider {
     /// Returns the provider URL to which a browser is redirected for login.
     /// @param state   An opaque value that the provider returns to the callback.
     /// @param secret  A private value from which the PKCE verifier and the nonce are derived.
-    [[nodiscard]] Result<std::string, std::string> login_url(const std::string& state,
-                                                             const std::string& secret);
+    [[nodiscard]] Result<std::string, Message> login_url(const std::string& state,
+                                                         const std::string& secret);
     /// Exchanges an authorization code for an ID token, verifies the token and returns its user.
     /// @param secret  The value that was passed to login_url() for this login.
-    [[nodiscard]] Result<Identity, std::string> redeem(const std::string& code,
-                                                       const std::string& secret);
+    [[nodiscard]] Result<Identity, Message> redeem(const std::string& code,
+                                                   const std::string& secret);
 
     /// Verifies a bearer token that the provider issued for this client and returns its user.
-    [[nodiscard]] Result<Identity, std::string> identify(const std::string& token);
+    [[nodiscard]] Result<Identity, Message> identify(const std::string& token);
 
     const ProviderOptions options;
 
@@ -94,14 +95,14 @@ class Provider {
         bool prefers_basic = true;  ///< Whether to send the client secret by HTTP Basic first.
         std::unique_ptr<jwt::Authorizer> authorizer{};
     };
-    [[nodiscard]] Result<std::shared_ptr<Metadata>, std::string> metadata();
+    [[nodiscard]] Result<std::shared_ptr<Metadata>, Message> metadata();
     /// Sends a token request with the client's credentials, and returns the response.
     [[nodiscard]] Result<std::string, std::string> request_token(const Metadata& provider,
                                                                  const std::string& form) const;
     /// Completes `user` with claims from the UserInfo endpoint, because an ID token may omit them
     /// (OpenID Connect Core, 5.4).
-    [[nodiscard]] Result<void, std::string> add_user_info(Identity& user, const std::string& url,
-                                                          const std::string& access_token) const;
+    [[nodiscard]] Result<void, Message> add_user_info(Identity& user, const std::string& url,
+                                                      const std::string& access_token) const;
 
     const Clock& clock_;
     Guarded<std::shared_ptr<Metadata>> metadata_;

@@ -91,7 +91,7 @@ TEST(Provider, names_an_unreachable_provider) {
     Provider provider({.issuer = "http://127.0.0.1:1", .client = "wallet"}, clock);
     const auto url = provider.login_url("s", "x");
     ASSERT_FALSE(url);
-    EXPECT_NE(url.error().find("127.0.0.1:1"), std::string::npos);
+    EXPECT_NE(url.error().english().find("127.0.0.1:1"), std::string::npos);
 }
 
 }  // namespace

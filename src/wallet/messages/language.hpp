@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -14,6 +15,8 @@ struct Language {
 
 /// Returns all languages, English first.
 [[nodiscard]] std::vector<Language> languages();
+/// Returns their codes, separated by "|".
+[[nodiscard]] std::string language_codes();
 /// Returns the language with this code, or nothing if the wallet lacks it.
 [[nodiscard]] std::optional<Language> language_from(std::string_view code);
 

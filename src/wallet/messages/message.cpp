@@ -59,6 +59,14 @@ std::vector<Language> languages() {
     return out;
 }
 
+std::string language_codes() {
+    std::string out;
+    for (const Catalog& catalog : catalogs()) {
+        out.append(out.empty() ? "" : "|").append(catalog.language);
+    }
+    return out;
+}
+
 std::optional<Language> language_from(std::string_view code) {
     const auto found = std::ranges::find(catalogs(), code, &Catalog::language);
     return found == catalogs().end() ? std::nullopt : std::optional(Language{found->language});
@@ -94,6 +102,22 @@ std::string Message::in(Language language) const {
         out += pattern.literals[i + 1];
     }
     return out;
+}
+
+std::string Message::in_all_languages(std::string_view separator) const {
+    std::string out = english();
+    for (const Language language : languages()) {
+        if (const std::string text = in(language); text != english()) {
+            out.append(separator).append(text);
+        }
+    }
+    return out;
+}
+
+Message label(std::string_view prefix, std::string_view value,
+              std::vector<Message::Argument> arguments) {
+    return value.empty() ? Message()
+                         : Message(fmt::format("{}_{}", prefix, value), std::move(arguments));
 }
 
 std::string Message::stored() const {

@@ -6,6 +6,7 @@
 #include <fmt/core.h>
 
 #include <concepts>
+#include <iosfwd>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,6 +30,8 @@ class Message {
     /// Returns the text in a language, or in English if that language's catalog lacks it.
     [[nodiscard]] std::string in(Language language) const;
     [[nodiscard]] std::string english() const { return in({}); }
+    /// Returns each different translation, for a reader whose language is unknown.
+    [[nodiscard]] std::string in_all_languages(std::string_view separator) const;
 
     /// Returns the form for a database column or another process. It is empty if the message is.
     [[nodiscard]] std::string stored() const;
@@ -37,6 +40,13 @@ class Message {
 
     friend bool operator==(const Message& a, const Message& b) {
         return a.english() == b.english();
+    }
+
+    /// Writes the English text. The template spares this header the include of <ostream>.
+    template <typename Traits>
+    friend std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& out,
+                                                        const std::same_as<Message> auto& message) {
+        return out << message.english();
     }
 
   private:
@@ -52,6 +62,10 @@ struct Message::Argument {
     std::string name;
     Message value;
 };
+
+/// Returns the message PREFIX_VALUE, which names a state or a type, or an empty one for no value.
+[[nodiscard]] Message label(std::string_view prefix, std::string_view value,
+                            std::vector<Message::Argument> arguments = {});
 
 }  // namespace otento::inline messages
 

@@ -91,8 +91,8 @@ struct DecimalParts {
 
 /// Splits the ASCII number `text` into integer and fraction digits. `input` is the original text,
 /// which error messages quote.
-Result<DecimalParts, std::string> split(const std::string& text, std::string_view input,
-                                        unsigned decimals) {
+Result<DecimalParts, Message> split(const std::string& text, std::string_view input,
+                                    unsigned decimals) {
     const auto count = [&](char c) { return std::ranges::count(text, c); };
     const size_t last_point = text.rfind('.');
     const size_t last_comma = text.rfind(',');
@@ -126,12 +126,12 @@ Result<DecimalParts, std::string> split(const std::string& text, std::string_vie
     out.integer = separator == std::string_view::npos
                       ? remove_separators(integer, ',')
                       : remove_separators(integer, integer[separator]);
-    return out.integer.empty() ? Result<DecimalParts, std::string>(unreadable()) : std::move(out);
+    return out.integer.empty() ? Result<DecimalParts, Message>(unreadable()) : std::move(out);
 }
 
 }  // namespace
 
-Result<uint256, std::string> parse_amount(std::string_view input, unsigned decimals) {
+Result<uint256, Message> parse_amount(std::string_view input, unsigned decimals) {
     std::string text = input.size() > INPUT_BYTES_MAX ? std::string() : to_ascii(input);
     if (text.starts_with('-')) {
         return Err(msg::amount_negative());
@@ -140,19 +140,16 @@ Result<uint256, std::string> parse_amount(std::string_view input, unsigned decim
         text.erase(0, 1);
     }
     if (text.empty()) {
-        return Err(input.empty()
-                       ? msg::amount_required()
-                       : msg::amount_invalid({.text = input.substr(0, 60)}));
+        return Err(input.empty() ? msg::amount_required()
+                                 : msg::amount_invalid({.text = input.substr(0, 60)}));
     }
     TRY(DecimalParts parts, split(text, input, decimals));
     while (parts.fraction.size() > decimals && parts.fraction.ends_with('0')) {
         parts.fraction.pop_back();
     }
     if (parts.fraction.size() > decimals) {
-        return Err(
-            decimals == 0
-                ? msg::amount_not_whole()
-                : msg::amount_too_precise({.max = decimals}));
+        return Err(decimals == 0 ? msg::amount_not_whole()
+                                 : msg::amount_too_precise({.max = decimals}));
     }
     parts.fraction.resize(decimals, '0');
     const auto amount = uint256::parse(parts.integer + parts.fraction);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include <ranges>
+
 namespace otento::money {
 namespace {
 
@@ -49,6 +51,14 @@ std::string write_csv(const Table& table) {
             out += (i == 0 ? "" : ",") + cell;
         }
         out += "\r\n";
+    }
+    return out;
+}
+
+std::vector<std::string> headings(std::string_view text) {
+    std::vector<std::string> out;
+    for (const auto cell : std::views::split(text, ',')) {
+        out.emplace_back(cell.begin(), cell.end());
     }
     return out;
 }

@@ -17,4 +17,7 @@ using Table = std::vector<std::vector<std::string>>;
 /// Prefixes an apostrophe to any cell that a spreadsheet would evaluate as a formula.
 [[nodiscard]] std::string write_csv(const Table& table);
 
+/// Returns the cells of a heading row, which commas separate in `text`.
+[[nodiscard]] std::vector<std::string> headings(std::string_view text);
+
 }  // namespace otento::money

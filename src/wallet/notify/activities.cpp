@@ -60,7 +60,9 @@ struct EntryCursor {
 };
 
 EntryCursor cursor_from(const sql::Row& row) {
-    return {.block = row.number("block"), .position = row.number("position"), .at_ms = row.number("at_ms")};
+    return {.block = row.number("block"),
+            .position = row.number("position"),
+            .at_ms = row.number("at_ms")};
 }
 
 /// Users by address or by ID.
@@ -95,7 +97,7 @@ Activity entry_activity(const sql::Row& row) {
     const std::string_view type = is_bonus ? (is_reaction ? REACTION_RECEIVED : BONUS_RECEIVED)
                                   : row.text("sender") == ZERO_ADDRESS   ? MINT_RECEIVED
                                   : row.text("receiver") == ZERO_ADDRESS ? COINS_BURNED
-                                                                             : TRANSFER_RECEIVED;
+                                                                         : TRANSFER_RECEIVED;
     // A user chooses the category of a bonus, so only other payments are recognized by theirs.
     const bool has_event =
         !is_bonus && std::ranges::count(EVENT_CATEGORIES, row.text("payment_category")) != 0;
@@ -103,8 +105,7 @@ Activity entry_activity(const sql::Row& row) {
     const std::string post = is_bonus && row.text("post").empty()
                                  ? payments::post_id_of(row.text("tx"))
                                  : row.text("post");
-    return {.id = fmt::format("{} {} {}", row.text("tx"), row.text("kind"),
-                              row.number("ordinal")),
+    return {.id = fmt::format("{} {} {}", row.text("tx"), row.text("kind"), row.number("ordinal")),
             .facts = {.type = std::string(type),
                       .subject = type == REACTION_RECEIVED ? post : row.text("tx"),
                       .amount = row.amount("amount"),
@@ -139,8 +140,9 @@ Outcome<Batch> read_entries(sql::Database& database, bool bonuses, uint64_t reco
     const std::string_view condition = bonuses ? "kind = 'bonus' AND" : "";
     TRY(const auto stored, database.run(SELECT_CURSOR, {name}));
     const EntryCursor cursor = cursor_from(stored[0]);
-    const int64_t since_ms = std::max(
-        stored[0].number("since_ms"), static_cast<int64_t>(payments::now_ms()) - ANNOUNCED_AGE_MAX_MS);
+    const int64_t since_ms =
+        std::max(stored[0].number("since_ms"),
+                 static_cast<int64_t>(payments::now_ms()) - ANNOUNCED_AGE_MAX_MS);
     TRY(const auto rows, database.run(fmt::format(SELECT_NEW_ENTRIES, condition),
                                       {cursor.block, cursor.position, BATCH_SIZE}));
     Batch out{.has_more = std::ssize(rows) == BATCH_SIZE, .completion = MOVE_CURSOR};
@@ -185,18 +187,17 @@ Outcome<Batch> read_events(sql::Database& database, bool bulk) {
     for (const sql::Row& row : rows) {
         const auto at_ms = row.natural("at_ms");
         out.completion_values.push_back({row.text("id")});
-        out.activities.push_back(
-            {.id = "event " + row.text("id"),
-             .facts = {.type = row.text("type"),
-                       .actor = users[row.text("actor")],
-                       .subject = row.text("subject"),
-                       .amount = row.amount("amount"),
-                       .text = row.text("text"),
-                       .at_ms = at_ms},
-             .user = users[row.text("person")],
-             .for_admins = row.text("person").empty(),
-             .bulk = bulk,
-             .created_ms = at_ms});
+        out.activities.push_back({.id = "event " + row.text("id"),
+                                  .facts = {.type = row.text("type"),
+                                            .actor = users[row.text("actor")],
+                                            .subject = row.text("subject"),
+                                            .amount = row.amount("amount"),
+                                            .text = row.text("text"),
+                                            .at_ms = at_ms},
+                                  .user = users[row.text("person")],
+                                  .for_admins = row.text("person").empty(),
+                                  .bulk = bulk,
+                                  .created_ms = at_ms});
     }
     return out;
 }

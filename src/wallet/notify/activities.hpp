@@ -48,6 +48,6 @@ struct Batch {
 /// @param recovered_block  Entries up to this block that have no payment are history that the index
 ///                         has recovered after a database restore, and are left out.
 [[nodiscard]] Outcome<Batch> read_batch(sql::Database& database, Queue queue,
-                                                  uint64_t recovered_block);
+                                        uint64_t recovered_block);
 
 }  // namespace otento::notify

@@ -1,5 +1,6 @@
 // The result of one attempt to deliver a message.
 #pragma once
+#include <wallet/messages/ids.hpp>
 
 #include <cstdint>
 #include <string>
@@ -17,7 +18,7 @@ struct Attempt {
     };
 
     Status status = Status::sent;
-    std::string error{};
+    Message error{};
     uint64_t retry_after_ms = 0;  ///< How long the server asked the wallet to wait.
 };
 

@@ -128,7 +128,8 @@ Outcome<std::vector<Delivery>> insert_notifications(sql::Database& database,
                                                     const std::vector<NewNotification>& all,
                                                     const Options& options) {
     TRY(const auto state, database.run(RESERVE_NUMBERS, {int64_t{std::ssize(all)}}));
-    const bool has_channel = !options.slack.token.empty() && !state[0].text("slack_channel").empty();
+    const bool has_channel =
+        !options.slack.token.empty() && !state[0].text("slack_channel").empty();
     const int64_t first_seq = state[0].number("last_seq") - std::ssize(all) + 1;
     int64_t seq = first_seq;
     const auto now = static_cast<int64_t>(payments::now_ms());

@@ -1,6 +1,7 @@
 #include <wallet/notify/email.hpp>
 
 #include <common/base/base64.hpp>
+#include <wallet/messages/ids.hpp>
 #include <wallet/payments/user_text.hpp>
 
 #include <cctz/time_zone.h>
@@ -17,10 +18,6 @@ constexpr size_t ENCODED_WORD_BYTES = 39;
 constexpr size_t BASE64_LINE_CHARACTERS = 76;
 /// The parts are in base64, which cannot contain this text.
 constexpr std::string_view PART_BOUNDARY = "=_otento_=";
-
-constexpr Wording OPEN_LABEL{"Open the wallet", "ウォレットを開く"};
-constexpr Wording SETTINGS_LABEL{"Change your notification settings",
-                                           "通知の設定を変更する"};
 
 /// Returns true for the form dot-atom of RFC 5322, 3.2.3.
 bool is_dot_atom(std::string_view text, std::string_view symbols) noexcept {
@@ -63,8 +60,8 @@ std::string encode_part(std::string_view media_type, std::string_view text) {
 std::string plain_body(const Email& email) {
     return fmt::format("{}\n\n{}{}\n{}\n\n{}\n{}\n", email.sentence,
                        email.quote.empty() ? "" : email.quote + "\n\n",
-                       OPEN_LABEL.in(email.language), email.link, SETTINGS_LABEL.in(email.language),
-                       email.settings_link);
+                       msg::open_wallet().in(email.language), email.link,
+                       msg::change_settings().in(email.language), email.settings_link);
 }
 
 std::string html_body(const Email& email) {
@@ -79,9 +76,9 @@ std::string html_body(const Email& email) {
         "<!doctype html>\n<html lang=\"{}\"><body style=\"font:16px/1.6 sans-serif\">\n"
         "<p>{}</p>\n{}<p><a href=\"{}\">{}</a></p>\n"
         "<p style=\"font-size:13px\"><a href=\"{}\">{}</a></p>\n</body></html>\n",
-        to_string(email.language), escape_html(email.sentence), quote, escape_html(email.link),
-        OPEN_LABEL.in(email.language), escape_html(email.settings_link),
-        SETTINGS_LABEL.in(email.language));
+        email.language.code, escape_html(email.sentence), quote, escape_html(email.link),
+        msg::open_wallet().in(email.language), escape_html(email.settings_link),
+        msg::change_settings().in(email.language));
 }
 
 }  // namespace
@@ -120,7 +117,7 @@ std::string encode_email(const Email& email) {
         encode_header_text(email.sender_name), email.from, email.to,
         encode_header_text(email.sentence),
         cctz::format("%a, %d %b %Y %H:%M:%S %z", time, cctz::utc_time_zone()), email.id,
-        email.from.substr(email.from.find('@')), to_string(email.language), PART_BOUNDARY);
+        email.from.substr(email.from.find('@')), email.language.code, PART_BOUNDARY);
     out += encode_part("text/plain", plain_body(email));
     out += encode_part("text/html", html_body(email));
     return out + fmt::format("--{}--\r\n", PART_BOUNDARY);

@@ -28,7 +28,6 @@ api::Feature feature() {
                                 {DELIVERY_FAILED, 503}}};
     add_notification_routes(out.routes);
     add_integration_routes(out.routes);
-    add_webhook_routes(out.routes);
     return out;
 }
 

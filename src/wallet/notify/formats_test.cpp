@@ -91,9 +91,9 @@ TEST(Wording, names_the_last_day_of_an_allowance_in_the_company_time_zone) {
     const Notification renewal{.type = std::string(payments::ALLOWANCE_RENEWED),
                                .subject = "1801407600000",
                                .amount = uint256(100)};
-    EXPECT_EQ(describe(renewal, {coin, company, Language{}}).sentence,
+    EXPECT_EQ(word_notification(renewal, {coin, company, Language{}}).sentence,
               "You have 100 SUN to give to colleagues until January 31.");
-    EXPECT_EQ(describe(renewal, {coin, company, Language::ja}).sentence,
+    EXPECT_EQ(word_notification(renewal, {coin, company, Language{"ja"}}).sentence,
               "贈れるコインが100 SUNになりました。1月31日まで使えます。");
 }
 
@@ -101,16 +101,16 @@ TEST(Wording, has_both_languages_for_every_event) {
     using namespace payments;
     const Coin coin;
     const Company company;
-    for (const Language language : {Language{}, Language::ja}) {
+    for (const Language language : {Language{}, Language{"ja"}}) {
         std::set<std::string> sentences;
         for (const std::string_view type :
              {std::string_view("unknown"), REACTION_ADDED, POST_REPORTED, POST_HIDDEN,
               PAYMENT_REVERSED, ALLOWANCE_RENEWED, ALLOWANCE_EXPIRING, REDEMPTION_CREATED,
               REDEMPTION_FULFILLED, REDEMPTION_REFUNDED, PAYMENT_REQUESTED}) {
-            const Description text =
-                describe({.type = std::string(type), .text = "{actor}"}, {coin, company, language});
+            const Description text = word_notification(
+                {.type = std::string(type), .text = "{actor}"}, {coin, company, language});
             EXPECT_TRUE(sentences.insert(text.sentence).second) << type;
-            EXPECT_EQ(text.sentence.ends_with("。"), language == Language::ja) << type;
+            EXPECT_EQ(text.sentence.ends_with("。"), language == Language{"ja"}) << type;
         }
     }
 }

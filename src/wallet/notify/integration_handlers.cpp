@@ -1,7 +1,6 @@
 // Handlers with which administrators set up and watch email, Slack and webhooks.
-#include <wallet/notify/handlers.hpp>
-
 #include <wallet/notify/error_codes.hpp>
+#include <wallet/notify/handlers.hpp>
 #include <wallet/notify/outbox.hpp>
 #include <wallet/notify/service.hpp>
 #include <wallet/notify/slack_manifest.hpp>
@@ -10,57 +9,77 @@
 #include <wallet/payments/user_text.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace otento::notify {
 namespace {
 
-using api::HandlerResult;
-using api::Request;
-
 constexpr uint64_t TEST_EMAIL_WAIT_MS = 12'000;
 
-HandlerResult get_integrations(Request& request) {
-    const Options& options = Service::of(request.context).options();
-    TRY(const std::string channel, read_slack_channel(request.database));
-    TRY(const OutboxStatus outbox, read_outbox_status(request.database, ""));
-    jsonrpc::Writer out;
-    out.begin_object().key("email").begin_object();
-    out.key("configured").boolean(!options.smtp.url.empty());
-    out.key("from").string(options.smtp.from).end_object();
-    out.key("slack").begin_object();
-    out.key("configured").boolean(!options.slack.token.empty());
-    out.key("commands").boolean(!request.context.settings.chat_secret.empty());
-    out.key("channel").string(channel).end_object();
-    out.key("outbox").begin_object();
-    out.key("pending").number(outbox.counts.pending).key("failed").number(outbox.counts.failed);
-    out.key("lastError").string(outbox.last_error).end_object();
-    return api::json(out.end_object().take());
+Output& outbox_fields(Output& out, const OutboxStatus& status) {
+    out.field("pending", status.counts.pending)
+        .field("failed", status.counts.failed, "In the last 30 days");
+    return out.field("lastError", status.last_error);
 }
 
-HandlerResult post_integrations(Request& request) {
-    const std::string channel(payments::trim_spaces(request.value("slackChannel")));
-    return sql::transact(request.database, [&]() -> HandlerResult {
-        TRY_VOID(write_slack_channel(request.database, channel));
+struct Integrations {
+    Options options{};
+    bool has_commands = false;
+    std::string channel{};
+    OutboxStatus outbox{};
+};
+
+void describe(Output& out, const Integrations& all) {
+    out.type("Integrations").object("email", [&] {
+        out.type("EmailIntegration")
+            .field("configured", !all.options.smtp.url.empty())
+            .field("from", all.options.smtp.from);
+    });
+    out.object("slack", [&] {
+        out.type("SlackIntegration").field("configured", !all.options.slack.token.empty());
+        out.field("commands", all.has_commands).field("channel", all.channel);
+    });
+    out.object("outbox", [&] { outbox_fields(out, all.outbox).type("Outbox"); });
+}
+
+Outcome<Integrations> get_integrations(Request& request) {
+    Integrations out{Service::of(request.context).options(),
+                     !request.context.settings.chat_secret.empty()};
+    TRY(out.channel, read_slack_channel(request.database));
+    TRY(out.outbox, read_outbox_status(request.database, ""));
+    return out;
+}
+
+struct Channel : api::Input {
+    std::string name{payments::trim_spaces(
+        required("slackChannel", "The channel's ID or name, or an empty string for none"))};
+};
+
+Outcome<Integrations> post_integrations(Request& request, const Channel& in) {
+    return sql::transact(request.database, [&]() -> Outcome<Integrations> {
+        TRY_VOID(write_slack_channel(request.database, in.name));
         TRY_VOID(payments::record_audit_event(
             request.database, request.caller(),
-            msg::changed_settings({.changes = "slackChannel=" + channel})));
+            msg::changed_settings({.changes = "slackChannel=" + in.name})));
         return get_integrations(request);
     });
 }
 
-/// @param result  Nothing while the email is pending, and then its error or an empty string.
-net::HttpResponse test_email_response(const std::string& to,
-                                      const std::optional<std::string>& result) {
-    jsonrpc::Writer out;
-    out.begin_object().key("to").string(to);
-    out.key("state").string(!result ? "sending" : result->empty() ? "done" : "failed");
-    out.key("failure").string(result.value_or(""));
-    net::HttpResponse response = api::json(out.end_object().take());
-    response.status = result ? 200 : 202;
-    return response;
+struct TestEmail {
+    std::string to{};
+    std::optional<Message> error{};  ///< Has no value while the email is pending.
+};
+
+void describe(Output& out, const TestEmail& email) {
+    out.type("TestEmail").pending(!email.error).field("to", email.to);
+    out.field("state", api::OneOf{!email.error           ? "sending"
+                                  : email.error->empty() ? "done"
+                                                         : "failed",
+                                  api::PAYMENT_STATES});
+    out.field("failure", email.error.value_or(Message()));
 }
 
-HandlerResult post_test_email(Request& request) {
+Outcome<api::Sent<TestEmail>> post_test_email(Request& request) {
     Service& service = Service::of(request.context);
     if (service.options().smtp.url.empty()) {
         return fail(EMAIL_UNAVAILABLE, msg::mail_not_configured());
@@ -70,35 +89,35 @@ HandlerResult post_test_email(Request& request) {
     }
     TRY(const std::string id, queue_test_email(request.database, request.caller().id));
     service.wake(request.context);
-    request.context.defer(TEST_EMAIL_WAIT_MS,
-                          [id, to = request.caller().email, respond = request.respond](
-                              sql::Database& database, bool timed_out) {
-                              const auto read = read_delivery_result(database, id);
-                              const std::optional<std::string> result = read ? *read : std::nullopt;
-                              if (result || timed_out) {
-                                  respond(test_email_response(to, result));
-                              }
-                              return result.has_value();
-                          });
-    return std::optional<net::HttpResponse>{};
+    const auto read = [id,
+                       to = request.caller().email](sql::Database& database) -> Outcome<TestEmail> {
+        TRY(auto error, read_delivery_result(database, id));
+        return TestEmail{to, std::move(error)};
+    };
+    return request.await<TestEmail>(read, TEST_EMAIL_WAIT_MS);
 }
 
-HandlerResult get_slack_manifest(Request& request) {
-    TRY(const auto company, payments::read_company(request.database, request.context.coin));
-    return api::json(slack_manifest(request.context.coin, company,
-                                    Service::of(request.context).options().public_url));
+Outcome<api::ForeignObject> get_slack_manifest(Request& request) {
+    TRY(const auto company, payments::read_company(request.database));
+    return api::ForeignObject{slack_manifest(request.context.coin, company,
+                                             Service::of(request.context).options().public_url)};
 }
 
-/// Writes a webhook's members, except its secret.
-void write_webhook_fields(jsonrpc::Writer& out, const Webhook& webhook,
-                          const OutboxStatus& status) {
-    out.key("id").string(webhook.id).key("url").string(webhook.url).key("events").begin_array();
-    for (const std::string& topic : webhook.topics) {
-        out.string(topic);
-    }
-    out.end_array().key("createdMs").number(webhook.created_ms);
-    out.key("pending").number(status.counts.pending).key("failed").number(status.counts.failed);
-    out.key("lastError").string(status.last_error);
+struct ShownWebhook : Webhook {
+    OutboxStatus status{};
+    bool is_new = false;
+};
+
+void describe(Output& out, const ShownWebhook& webhook) {
+    out.type("Webhook")
+        .field("id", webhook.id)
+        .field("url", webhook.url)
+        .field("events", webhook.topics);
+    outbox_fields(out.field("createdMs", webhook.created_ms), webhook.status);
+    out.optional(
+        "secret",
+        webhook.is_new ? std::optional(std::string(SECRET_PREFIX) + webhook.secret) : std::nullopt,
+        "The signing secret, which is shown only once");
 }
 
 /// Returns what the audit log shows of a webhook's URL, whose path may be a secret.
@@ -106,105 +125,65 @@ std::string host_of(const std::string& url) {
     return parse_url(url).value_or(UrlParts{}).host;
 }
 
-HandlerResult get_webhooks(Request& request) {
-    TRY(const auto webhooks, list_webhooks(request.database));
-    jsonrpc::Writer out;
-    out.begin_object().key("items").begin_array();
-    for (const Webhook& webhook : webhooks) {
-        TRY(const OutboxStatus status, read_outbox_status(request.database, webhook.id));
-        write_webhook_fields(out.begin_object(), webhook, status);
-        out.end_object();
+/// Ignores the page, because one has all webhooks.
+Outcome<payments::Page<ShownWebhook>> get_webhooks(Request& request, const api::Paging&) {
+    TRY(auto webhooks, list_webhooks(request.database));
+    payments::Page<ShownWebhook> out{api::views_of<ShownWebhook>(std::move(webhooks))};
+    for (ShownWebhook& webhook : out.items) {
+        TRY(webhook.status, read_outbox_status(request.database, webhook.id));
     }
-    return api::json(out.end_array().key("next").string("").end_object().take());
+    return out;
 }
 
-HandlerResult post_webhook(Request& request) {
-    const std::string url(payments::trim_spaces(request.value("url")));
-    return sql::transact(request.database, [&]() -> HandlerResult {
+struct WebhookFields : api::Input {
+    Webhook wanted{.url = std::string(payments::trim_spaces(
+                       required("url", "The HTTPS URL to which events are posted"))),
+                   .topics = list("events", "One or more of bonus, payment and redemption")};
+};
+
+Outcome<ShownWebhook> post_webhook(Request& request, const WebhookFields& in) {
+    return sql::transact(request.database, [&]() -> Outcome<ShownWebhook> {
         TRY(const Webhook webhook,
-            create_webhook(request.database, {.url = url, .topics = request.list},
+            create_webhook(request.database, in.wanted,
                            Service::of(request.context).options().allow_private_webhooks));
+        const std::string events = fmt::format("{}", fmt::join(webhook.topics, ", "));
         TRY_VOID(payments::record_audit_event(
             request.database, request.caller(),
-            msg::added_webhook({.events = fmt::join(webhook.topics, ", "), .host = host_of(url)})));
-        jsonrpc::Writer out;
-        write_webhook_fields(out.begin_object(), webhook, {});
-        out.key("secret").string(std::string(SECRET_PREFIX) + webhook.secret);
-        return api::json(out.end_object().take());
+            msg::added_webhook({.events = events, .host = host_of(webhook.url)})));
+        return ShownWebhook{webhook, {}, true};
     });
 }
 
-HandlerResult post_webhook_delete(Request& request) {
-    return sql::transact(request.database, [&]() -> HandlerResult {
-        TRY(const std::string url, delete_webhook(request.database, request.value("id")));
-        TRY_VOID(
-            payments::record_audit_event(request.database, request.caller(),
-                                         msg::deleted_webhook({.host = host_of(url)})));
-        return api::json("{}");
+struct WebhookId : api::Input {
+    std::string id = required("id", "The webhook's ID");
+};
+
+Outcome<api::Nothing> post_webhook_deletion(Request& request, const WebhookId& in) {
+    return sql::transact(request.database, [&]() -> Outcome<api::Nothing> {
+        TRY(const std::string url, delete_webhook(request.database, in.id));
+        TRY_VOID(payments::record_audit_event(request.database, request.caller(),
+                                              msg::deleted_webhook({.host = host_of(url)})));
+        return api::Nothing{};
     });
 }
 
 }  // namespace
 
-void add_integration_routes(std::vector<api::Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/integrations",
-                   .access = api::Access::admin,
-                   .description = "Get the state of email, Slack and the outbox",
-                   .response_description =
-                       "What is configured, how many messages are pending, how many have failed "
-                       "in the last 30 days, and the latest error.",
-                   .handler = get_integrations});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/integrations",
-         .access = api::Access::admin,
-         .description = "Choose the Slack channel to which bonuses are posted",
-         .fields = {{"slackChannel", "The channel's ID or name, or an empty string for none"}},
-         .response_description = "The new state of the integrations.",
-         .handler = post_integrations});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/integrations/test-email",
-                   .access = api::Access::admin,
-                   .description = "Send a test email to yourself",
-                   .response_description =
-                       "The address, the state (sending, done or failed) and the failure.",
-                   .handler = post_test_email});
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/slack-manifest",
-                   .access = api::Access::admin,
-                   .description = "Get the manifest of the wallet's Slack app",
-                   .response_description = "The manifest, from which Slack creates the app.",
-                   .handler = get_slack_manifest});
-}
-
-void add_webhook_routes(std::vector<api::Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/webhooks",
-                   .access = api::Access::admin,
-                   .description = "List the webhooks",
-                   .fields = {{"after", "Ignored, because one page has all webhooks", false},
-                              {"limit", "Ignored, because one page has all webhooks", false}},
-                   .response_description =
-                       "Each webhook with its pending and failed messages and its latest error.",
-                   .handler = get_webhooks});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/webhooks",
-         .access = api::Access::admin,
-         .description = "Add a webhook; there can be ten",
-         .fields = {{"url", "The HTTPS URL to which events are posted"},
-                    {"events", "One or more of bonus, payment and redemption", true, true}},
-         .response_description = "The webhook with its signing secret, which is shown only once.",
-         .handler = post_webhook,
-         .accepts_api_tokens = false});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/webhooks/delete",
-                   .access = api::Access::admin,
-                   .description = "Delete a webhook",
-                   .fields = {{"id", "The webhook's ID"}},
-                   .response_description = "An empty object.",
-                   .handler = post_webhook_delete});
+void add_integration_routes(api::Routes& routes) {
+    routes.get("/api/admin/integrations", Access::admin, "integrations", get_integrations,
+               "Get the state of email, Slack and the outbox");
+    routes.post("/api/admin/integrations", Access::admin, "changeIntegrations", post_integrations,
+                "Choose the Slack channel to which bonuses are posted");
+    routes.post("/api/admin/integrations/test-email", Access::admin, "sendTestEmail",
+                post_test_email, "Send a test email to yourself");
+    routes.get("/api/admin/slack-manifest", Access::admin, "slackManifest", get_slack_manifest,
+               "Get the manifest from which Slack creates the wallet's app");
+    routes.get("/api/admin/webhooks", Access::admin, "webhooks", get_webhooks,
+               "List all webhooks, on one page");
+    routes.post("/api/admin/webhooks", Access::admin, "createWebhook", post_webhook,
+                "Add a webhook; there can be ten", {.rejects_api_tokens = true});
+    routes.post("/api/admin/webhooks/delete", Access::admin, "deleteWebhook", post_webhook_deletion,
+                "Delete a webhook");
 }
 
 }  // namespace otento::notify

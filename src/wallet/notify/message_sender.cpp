@@ -13,9 +13,6 @@ namespace {
 
 using payments::User;
 
-constexpr Wording TEST_SENTENCE{"This is a test email from the wallet.",
-                                          "ウォレットからのテストメールです。"};
-
 Attempt not_sent() {
     return {Attempt::Status::skipped};
 }
@@ -29,8 +26,7 @@ std::string slack_text_of(const Description& text, const std::string& public_url
 
 Outcome<Attempt> MessageSender::send(const Delivery& delivery) const {
     if (payments::now_ms() > delivery.created_ms + DELIVERY_TIME_MAX_MS) {
-        return Attempt{Attempt::Status::failed,
-                       msg::delivery_expired()};
+        return Attempt{Attempt::Status::failed, msg::delivery_expired()};
     }
     if (delivery.notification != 0) {
         return send_notification(delivery);
@@ -41,13 +37,13 @@ Outcome<Attempt> MessageSender::send(const Delivery& delivery) const {
 
 Outcome<Attempt> MessageSender::send_test_email(const Delivery& delivery) const {
     TRY(const auto user, payments::find_user(database, delivery.subject));
-    TRY(const payments::Company company, payments::read_company(database, coin));
+    TRY(const payments::Company company, payments::read_company(database));
     if (!user) {
         return not_sent();
     }
     const Audience audience{coin, company, user->language.value_or(company.language)};
-    Attempt out = send_email(
-        delivery, *user, {.sentence = std::string(TEST_SENTENCE.in(audience.language))}, audience);
+    Attempt out = send_email(delivery, *user, {.sentence = msg::test_email().in(audience.language)},
+                             audience);
     // The administrator is waiting for the result, so there is no second attempt.
     out.status = out.error.empty() ? out.status : Attempt::Status::failed;
     return out;
@@ -62,7 +58,7 @@ Outcome<Attempt> MessageSender::send_notification(const Delivery& delivery) cons
     if (hidden) {
         return not_sent();
     }
-    TRY(const payments::Company company, payments::read_company(database, coin));
+    TRY(const payments::Company company, payments::read_company(database));
     if (delivery.destination == CHANNEL_DESTINATION) {
         return send_to_channel(*notification, {coin, company, company.language});
     }
@@ -73,7 +69,7 @@ Outcome<Attempt> MessageSender::send_notification(const Delivery& delivery) cons
         return not_sent();
     }
     const Audience audience{coin, company, user->language.value_or(company.language)};
-    const Description text = describe(*notification, audience);
+    const Description text = word_notification(*notification, audience);
     if (by_email) {
         return send_email(delivery, *user, text, audience);
     }
@@ -87,12 +83,11 @@ Attempt MessageSender::send_email(const Delivery& delivery, const User& user,
     }
     const std::string to = payments::normalize_email(user.email);
     if (!is_deliverable_address(to)) {
-        return {Attempt::Status::failed,
-                msg::email_not_ascii()};
+        return {Attempt::Status::failed, msg::email_not_ascii()};
     }
     return transport.send_mail(options.smtp, to,
                                encode_email({.id = delivery.id,
-                                             .sender_name = audience.company.coin_name,
+                                             .sender_name = audience.company.coin_name_or(coin),
                                              .from = options.smtp.from,
                                              .to = to,
                                              .at_ms = delivery.created_ms,
@@ -113,7 +108,7 @@ Outcome<Attempt> MessageSender::send_to_channel(const Notification& bonus,
     if (!names) {
         return Attempt{Attempt::Status::deferred};
     }
-    Description text = describe(bonus, audience);
+    Description text = word_notification(bonus, audience);
     text.sentence = announce_bonus(bonus, *names, audience);
     return slack.post_message(channel, slack_text_of(text, options.public_url));
 }

@@ -24,9 +24,9 @@ struct MessageSender {
     [[nodiscard]] Outcome<Attempt> send_test_email(const Delivery& delivery) const;
     [[nodiscard]] Outcome<Attempt> send_notification(const Delivery& delivery) const;
     [[nodiscard]] Outcome<Attempt> send_to_channel(const Notification& bonus,
-                                                             const Audience& audience) const;
+                                                   const Audience& audience) const;
     [[nodiscard]] Outcome<Attempt> send_direct_message(const payments::User& user,
-                                                                 const Description& text) const;
+                                                       const Description& text) const;
     [[nodiscard]] Outcome<Attempt> send_to_webhook(const Delivery& delivery) const;
     [[nodiscard]] Attempt send_email(const Delivery& delivery, const payments::User& user,
                                      const Description& text, const Audience& audience) const;

@@ -1,130 +1,133 @@
 // Handlers for a user's notifications and their settings.
 #include <wallet/notify/handlers.hpp>
-
 #include <wallet/notify/posts.hpp>
 #include <wallet/notify/service.hpp>
 #include <wallet/notify/wording.hpp>
 #include <wallet/payments/chat_links.hpp>
 
+#include <charconv>
+
 namespace otento::notify {
 namespace {
 
-using api::HandlerResult;
-using api::Request;
+struct ShownNotification : Notification {
+    Description words{};
+};
 
-constexpr uint64_t NOTIFICATION_PAGE_DEFAULT = 20;
-constexpr uint64_t NOTIFICATION_PAGE_MAX = 100;
+void describe(Output& out, const ShownNotification& one) {
+    out.type("Notification").field("id", std::to_string(one.seq)).field("type", one.type);
+    out.field("text", one.words.sentence, "A sentence in the request's language")
+        .field("message", one.words.message);
+    out.field("link", one.words.link, "A page's route").field("actor", one.actor);
+    out.field("atMs", one.at_ms).field("read", one.read);
+}
 
-Outcome<void> write_notification(jsonrpc::Writer& out, const api::Request& request,
-                                           const Notification& notification,
-                                           const Audience& audience) {
-    TRY(const bool hidden, is_about_hidden_post(request.database, notification));
-    const Description text = describe(notification, audience);
-    out.begin_object();
-    out.key("id").string(std::to_string(notification.seq));
-    out.key("type").string(notification.type);
-    out.key("text").string(text.sentence);
-    out.key("message").string(hidden ? "" : text.message);
-    out.key("link").string(hidden ? "#/history" : text.link);
-    out.key("actor");
-    if (notification.actor) {
-        api::write_colleague(out, request.context, *notification.actor);
-    } else {
-        out.null();
+struct Unread {
+    uint64_t count = 0;
+};
+
+void describe(Output& out, const Unread& unread) {
+    out.type("Unread").field("unread", unread.count, "Among the newest 1,000");
+}
+
+struct NotificationPage {
+    payments::Page<ShownNotification> page{};
+    Unread unread{};
+};
+
+void describe(Output& out, const NotificationPage& list) {
+    describe(out, list.unread);
+    describe(out, list.page);
+}
+
+/// Parses a notification's ID. It has no value if the text is empty.
+Outcome<std::optional<int64_t>> parse_sequence(std::string_view name, std::string_view text) {
+    int64_t out = 0;
+    const char* const end = text.data() + text.size();
+    if (!text.empty() &&
+        (std::from_chars(text.data(), end, out) != std::from_chars_result{end, {}} || out < 1)) {
+        return fail(INVALID_REQUEST,
+                    msg::field_out_of_range({.max = INT64_MAX, .min = 1, .name = name}));
     }
-    out.key("atMs").number(notification.at_ms);
-    out.key("read").boolean(notification.read);
-    out.end_object();
-    return {};
+    return text.empty() ? std::nullopt : std::optional(out);
 }
 
-HandlerResult get_notifications(Request& request) {
-    TRY(const auto limit, request.count("limit", NOTIFICATION_PAGE_MAX));
-    TRY(const auto after, request.count("after", INT64_MAX));
-    const size_t size = limit.value_or(NOTIFICATION_PAGE_DEFAULT);
-    TRY(const auto items, list_notifications(request.database, request.caller().id,
-                                             static_cast<int64_t>(after.value_or(INT64_MAX)),
-                                             static_cast<int64_t>(size) + 1));
-    TRY(const uint64_t unread, count_unread(request.database, request.caller().id));
-    TRY(const auto company, payments::read_company(request.database, request.context.coin));
-    jsonrpc::Writer out;
-    out.begin_object().key("items").begin_array();
-    for (size_t i = 0; i < std::min(size, items.size()); ++i) {
-        TRY_VOID(write_notification(out, request, items[i],
-                                    {request.context.coin, company, request.language()}));
+Outcome<NotificationPage> get_notifications(Request& request, const api::Paging& in) {
+    sql::Database& database = request.database;
+    TRY(const auto after, parse_sequence("after", in.after));
+    TRY(auto items, list_notifications(database, request.caller().id, after.value_or(INT64_MAX),
+                                       static_cast<int64_t>(in.limit) + 1));
+    NotificationPage out{
+        payments::page_of(api::views_of<ShownNotification>(std::move(items)), in.limit,
+                          [](const Notification& last) { return std::to_string(last.seq); })};
+    TRY(out.unread.count, count_unread(database, request.caller().id));
+    TRY(const auto company, payments::read_company(database));
+    for (ShownNotification& one : out.page.items) {
+        one.words = word_notification(one, {request.context.coin, company, request.language()});
+        TRY(const bool hidden, is_about_hidden_post(database, one));
+        if (hidden) {
+            one.words = {.sentence = one.words.sentence, .link = "#/history"};
+        }
     }
-    out.end_array();
-    out.key("next").string(items.size() > size ? std::to_string(items[size - 1].seq) : "");
-    return api::json(out.key("unread").number(unread).end_object().take());
+    return out;
 }
 
-HandlerResult post_notifications_read(Request& request) {
-    TRY(const auto id, request.count("id", INT64_MAX));
-    TRY_VOID(mark_read(request.database, request.caller().id,
-                       id ? std::optional(static_cast<int64_t>(*id)) : std::nullopt));
+struct NotificationId : api::Input {
+    std::string id = optional("id", "The ID of one notification; by default all");
+};
+
+Outcome<Unread> post_reading(Request& request, const NotificationId& in) {
+    TRY(const auto id, parse_sequence("id", in.id));
+    TRY_VOID(mark_read(request.database, request.caller().id, id));
     TRY(const uint64_t unread, count_unread(request.database, request.caller().id));
-    jsonrpc::Writer out;
-    return api::json(out.begin_object().key("unread").number(unread).end_object().take());
+    return Unread{unread};
 }
 
-HandlerResult get_notification_settings(Request& request) {
+struct Channels {
+    Preferences wanted{};
+    Preferences available{};
+};
+
+void describe(Output& out, const Channels& channels) {
+    out.type("NotificationSettings")
+        .field("email", channels.wanted.email)
+        .field("slack", channels.wanted.slack);
+    out.field("emailAvailable", channels.available.email)
+        .field("slackAvailable", channels.available.slack);
+}
+
+Outcome<Channels> get_channels(Request& request) {
     const payments::User& user = request.caller();
     const Options& options = Service::of(request.context).options();
     TRY(const auto preferences, read_preferences(request.database, {user.id}));
     TRY(const auto links, payments::list_chat_links(request.database, user));
-    jsonrpc::Writer out;
-    out.begin_object();
-    out.key("email").boolean(preferences[0].email);
-    out.key("slack").boolean(preferences[0].slack);
-    out.key("emailAvailable").boolean(!options.smtp.url.empty() && user.email_trusted);
-    out.key("slackAvailable")
-        .boolean(!options.slack.token.empty() && (user.email_trusted || !links.empty()));
-    return api::json(out.end_object().take());
+    return Channels{
+        preferences[0],
+        {.email = !options.smtp.url.empty() && user.email_trusted,
+         .slack = !options.slack.token.empty() && (user.email_trusted || !links.empty())}};
 }
 
-HandlerResult post_notification_settings(Request& request) {
-    TRY(const auto email, request.boolean("email"));
-    TRY(const auto slack, request.boolean("slack"));
-    TRY_VOID(write_preferences(request.database, request.caller().id, email, slack));
-    return get_notification_settings(request);
+struct ChannelFields : api::Input {
+    std::optional<bool> email = flag("email", "Whether you want emails");
+    std::optional<bool> slack = flag("slack", "Whether you want Slack messages");
+};
+
+Outcome<Channels> post_channels(Request& request, const ChannelFields& in) {
+    TRY_VOID(write_preferences(request.database, request.caller().id, in.email, in.slack));
+    return get_channels(request);
 }
 
 }  // namespace
 
-void add_notification_routes(std::vector<api::Route>& out) {
-    out.push_back(
-        {.method = "GET",
-         .path = "/api/notifications",
-         .access = api::Access::user,
-         .description = "List your notifications of the last 90 days, newest first",
-         .fields = {{"after", api::USER_CURSOR_FIELD, false},
-                    {"limit", "The size of the page, up to 100 (default: 20)", false}},
-         .response_description =
-             "The page in 'items', the cursor in 'next', and how many of the newest 1,000 are "
-             "'unread'. Each item has a sentence in the request's language and a page's route.",
-         .handler = get_notifications});
-    out.push_back({.method = "POST",
-                   .path = "/api/notifications/read",
-                   .access = api::Access::user,
-                   .description = "Mark your notifications as read",
-                   .fields = {{"id", "The ID of one notification (default: all)", false}},
-                   .response_description = "The number of unread notifications.",
-                   .handler = post_notifications_read});
-    out.push_back({.method = "GET",
-                   .path = "/api/notification-settings",
-                   .access = api::Access::user,
-                   .description = "Get your choice of email and Slack messages",
-                   .response_description =
-                       "Whether you want each kind of message, and whether the wallet can send it.",
-                   .handler = get_notification_settings});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/notification-settings",
-         .access = api::Access::user,
-         .description = "Choose email and Slack messages; absent fields keep their values",
-         .fields = {{"email", "true or false", false}, {"slack", "true or false", false}},
-         .response_description = "The new settings.",
-         .handler = post_notification_settings});
+void add_notification_routes(api::Routes& routes) {
+    routes.get("/api/notifications", Access::user, "notifications", get_notifications,
+               "List your notifications of the last 90 days, newest first");
+    routes.post("/api/notifications/read", Access::user, "markNotificationsRead", post_reading,
+                "Mark your notifications as read");
+    routes.get("/api/notification-settings", Access::user, "notificationSettings", get_channels,
+               "Get which messages you want, and which the wallet can send");
+    routes.post("/api/notification-settings", Access::user, "changeNotificationSettings",
+                post_channels, "Choose email and Slack messages; absent fields keep their values");
 }
 
 }  // namespace otento::notify

@@ -7,7 +7,6 @@
 namespace otento::notify {
 namespace {
 
-
 constexpr size_t CHANNEL_BYTES_MAX = 250;
 
 /// Follows the columns of the actor.
@@ -34,17 +33,17 @@ constexpr std::string_view SELECT_NOTIFIED = R"(
     WHERE n.seq > $1 AND n.seq <= $2)";
 
 Notification notification_from(const sql::Row& row) {
-    return {
-        .seq = row.number("seq"),
-        .type = row.text("type"),
-        .user_id = row.text("person"),
-        .actor = row.text("id").empty() ? std::nullopt : std::optional(payments::user_from_row(row)),
-        .subject = row.text("subject"),
-        .amount = row.amount("amount"),
-        .category = row.text("category"),
-        .text = row.text("text"),
-        .at_ms = row.natural("at_ms"),
-        .read = row.flag("is_read") || row.number("seq") <= row.number("read_seq")};
+    return {.seq = row.number("seq"),
+            .type = row.text("type"),
+            .user_id = row.text("person"),
+            .actor =
+                row.text("id").empty() ? std::nullopt : std::optional(payments::user_from_row(row)),
+            .subject = row.text("subject"),
+            .amount = row.amount("amount"),
+            .category = row.text("category"),
+            .text = row.text("text"),
+            .at_ms = row.natural("at_ms"),
+            .read = row.flag("is_read") || row.number("seq") <= row.number("read_seq")};
 }
 
 }  // namespace

@@ -33,18 +33,18 @@ struct Notification {
 };
 
 /// Returns up to `limit` notifications of a user that are older than `before`, newest first.
-[[nodiscard]] Outcome<std::vector<Notification>> list_notifications(
-    sql::Database& database, const std::string& user_id, int64_t before, int64_t limit);
-[[nodiscard]] Outcome<std::optional<Notification>> find_notification(
-    sql::Database& database, int64_t seq);
-[[nodiscard]] Outcome<uint64_t> count_unread(sql::Database& database,
-                                                       const std::string& user_id);
+[[nodiscard]] Outcome<std::vector<Notification>> list_notifications(sql::Database& database,
+                                                                    const std::string& user_id,
+                                                                    int64_t before, int64_t limit);
+[[nodiscard]] Outcome<std::optional<Notification>> find_notification(sql::Database& database,
+                                                                     int64_t seq);
+[[nodiscard]] Outcome<uint64_t> count_unread(sql::Database& database, const std::string& user_id);
 /// Marks one of a user's notifications as read, or all of them if `seq` has no value.
 [[nodiscard]] Outcome<void> mark_read(sql::Database& database, const std::string& user_id,
-                                                std::optional<int64_t> seq);
+                                      std::optional<int64_t> seq);
 /// Returns the addresses of the users who got the notifications after `after` up to `last`.
-[[nodiscard]] Outcome<std::vector<Address>> list_notified_accounts(
-    sql::Database& database, int64_t after, int64_t last);
+[[nodiscard]] Outcome<std::vector<Address>> list_notified_accounts(sql::Database& database,
+                                                                   int64_t after, int64_t last);
 
 struct Preferences {
     bool email = true;
@@ -54,15 +54,13 @@ struct Preferences {
 [[nodiscard]] Outcome<std::vector<Preferences>> read_preferences(
     sql::Database& database, const std::vector<std::string>& user_ids);
 /// Changes the preferences that have a value.
-[[nodiscard]] Outcome<void> write_preferences(sql::Database& database,
-                                                        const std::string& user_id,
-                                                        std::optional<bool> email,
-                                                        std::optional<bool> slack);
+[[nodiscard]] Outcome<void> write_preferences(sql::Database& database, const std::string& user_id,
+                                              std::optional<bool> email, std::optional<bool> slack);
 
 /// Returns the Slack channel to which bonuses are posted, or an empty string.
 [[nodiscard]] Outcome<std::string> read_slack_channel(sql::Database& database);
 /// Stores a channel's ID or name, or an empty string for none. Fails with INVALID_REQUEST.
 [[nodiscard]] Outcome<void> write_slack_channel(sql::Database& database,
-                                                          const std::string& channel);
+                                                const std::string& channel);
 
 }  // namespace otento::notify

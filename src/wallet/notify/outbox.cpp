@@ -11,7 +11,6 @@
 namespace otento::notify {
 namespace {
 
-
 constexpr uint64_t BACKOFF_MAX_MS = 3'600'000;
 /// The longest pause of an unavailable destination, unless its server asks for more.
 constexpr uint64_t PAUSE_MAX_MS = 60'000;
@@ -62,13 +61,13 @@ Outcome<void> update_destination(sql::Database& database, const std::string& id,
     if (attempt.status == Attempt::Status::sent) {
         TRY_VOID(database.write_each(RECORD_SUCCESS, {{id}}));
     } else if (attempt.status == Attempt::Status::unavailable) {
-        TRY(const auto rows, database.run(RECORD_OUTAGE, {id, attempt.error, now}));
+        TRY(const auto rows, database.run(RECORD_OUTAGE, {id, attempt.error.stored(), now}));
         const uint64_t pause_ms =
             std::max(attempt.retry_after_ms,
                      std::min(PAUSE_MAX_MS, backoff_ms(rows.empty() ? 1 : rows[0].number())));
         TRY_VOID(database.run(PAUSE_DESTINATION, {id, now + static_cast<int64_t>(pause_ms)}));
     } else if (!attempt.error.empty()) {
-        TRY_VOID(database.run(RECORD_REJECTION, {id, attempt.error, now}));
+        TRY_VOID(database.run(RECORD_REJECTION, {id, attempt.error.stored(), now}));
     }
     return {};
 }
@@ -128,14 +127,15 @@ Outcome<void> record_attempt(sql::Database& database, const Delivery& delivery,
     if (attempt.status == deferred || attempt.status == unavailable) {
         const uint64_t due_ms =
             payments::now_ms() + std::max(attempt.retry_after_ms, backoff_ms(delivery.attempts));
-        TRY_VOID(database.write_each(
-            POSTPONE_DELIVERY,
-            {{delivery.id, delivery.attempts, static_cast<int64_t>(due_ms), attempt.error}}));
+        TRY_VOID(database.write_each(POSTPONE_DELIVERY,
+                                     {{delivery.id, delivery.attempts, static_cast<int64_t>(due_ms),
+                                       attempt.error.stored()}}));
     } else {
         const std::string state = attempt.status == sent      ? "sent"
                                   : attempt.status == skipped ? "skipped"
                                                               : "failed";
-        TRY_VOID(database.write_each(FINISH_DELIVERY, {{delivery.id, state, attempt.error}}));
+        TRY_VOID(
+            database.write_each(FINISH_DELIVERY, {{delivery.id, state, attempt.error.stored()}}));
     }
     return update_destination(database, delivery.destination, attempt);
 }
@@ -151,11 +151,11 @@ Outcome<std::string> queue_test_email(sql::Database& database, const std::string
     });
 }
 
-Outcome<std::optional<std::string>> read_delivery_result(sql::Database& database,
-                                                         const std::string& id) {
+Outcome<std::optional<Message>> read_delivery_result(sql::Database& database,
+                                                     const std::string& id) {
     TRY(const auto rows,
         database.run("SELECT error FROM deliveries WHERE id = $1 AND state <> 'pending'", {id}));
-    return rows.empty() ? std::nullopt : std::optional(rows[0].text());
+    return rows.empty() ? std::nullopt : std::optional(rows[0].message());
 }
 
 Outcome<OutboxStatus> read_outbox_status(sql::Database& database, const std::string& destination) {
@@ -164,8 +164,8 @@ Outcome<OutboxStatus> read_outbox_status(sql::Database& database, const std::str
     for (const sql::Row& row : rows) {
         out.counts.pending += row.natural("pending");
         out.counts.failed += row.natural("failed");
-        if (row.number("pending") + row.flag("failed") && !row.text("error").empty()) {
-            out.last_error = row.text("error");
+        if ((row.flag("pending") || row.flag("failed")) && !row.text("error").empty()) {
+            out.last_error = row.message("error");
         }
     }
     return out;

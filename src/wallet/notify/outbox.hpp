@@ -38,28 +38,27 @@ struct Delivery {
 
 /// Adds messages in the caller's transaction. A message whose ID exists is ignored.
 [[nodiscard]] Outcome<void> queue_deliveries(sql::Database& database,
-                                                       std::span<const Delivery> deliveries);
+                                             std::span<const Delivery> deliveries);
 /// Claims the next message that is due, unless the destination is paused. Call it in a transaction.
-[[nodiscard]] Outcome<std::optional<Delivery>> claim_delivery(
-    sql::Database& database, const std::string& destination);
+[[nodiscard]] Outcome<std::optional<Delivery>> claim_delivery(sql::Database& database,
+                                                              const std::string& destination);
 /// Stores the result of a claimed message, and pauses an unavailable destination. Call it in a
 /// transaction.
-[[nodiscard]] Outcome<void> record_attempt(sql::Database& database,
-                                                     const Delivery& delivery,
-                                                     const Attempt& attempt);
+[[nodiscard]] Outcome<void> record_attempt(sql::Database& database, const Delivery& delivery,
+                                           const Attempt& attempt);
 /// Queues a test email, and ends the pause of the mail server. Returns the message's ID.
 [[nodiscard]] Outcome<std::string> queue_test_email(sql::Database& database,
-                                                              const std::string& user_id);
+                                                    const std::string& user_id);
 /// Returns nothing while a message is pending, and then its error, which is empty after a success.
-[[nodiscard]] Outcome<std::optional<std::string>> read_delivery_result(
-    sql::Database& database, const std::string& id);
+[[nodiscard]] Outcome<std::optional<Message>> read_delivery_result(sql::Database& database,
+                                                                   const std::string& id);
 
 struct OutboxStatus {
     api::DeliveryCounts counts{};  ///< Each count stops at 100,000 for each destination.
-    std::string last_error{};      ///< Empty if no message is pending or has failed.
+    Message last_error{};          ///< Empty if no message is pending or has failed.
 };
 /// Returns the status of one destination, or of all if `destination` is empty.
 [[nodiscard]] Outcome<OutboxStatus> read_outbox_status(sql::Database& database,
-                                                                 const std::string& destination);
+                                                       const std::string& destination);
 
 }  // namespace otento::notify

@@ -6,7 +6,6 @@
 namespace otento::notify {
 namespace {
 
-
 /// Follows the columns of a recipient. It finds no row for a bonus that is a post by itself.
 constexpr std::string_view POST_RECIPIENTS = R"(, b.state
     FROM post_payments l JOIN payments b ON b.id = l.payment JOIN people p ON p.id = b.receiver

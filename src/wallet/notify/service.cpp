@@ -10,7 +10,6 @@
 namespace otento::notify {
 namespace {
 
-
 /// How often the collector checks in memory whether the index has advanced.
 constexpr std::chrono::milliseconds COLLECTOR_TICK{200};
 /// While it is behind, the collector rests for this multiple of each round's duration.

@@ -27,8 +27,7 @@ class Service final : public api::Notifier {
 
     [[nodiscard]] Outcome<std::optional<payments::User>> match_chat_user(
         sql::Database& database, const std::string& chat_account) override;
-    [[nodiscard]] Outcome<api::DeliveryCounts> count_deliveries(
-        sql::Database& database) override;
+    [[nodiscard]] Outcome<api::DeliveryCounts> count_deliveries(sql::Database& database) override;
 
     [[nodiscard]] const Options& options() const noexcept { return options_; }
     /// Returns the threads' latest error since the previous call, if there is one.
@@ -48,12 +47,11 @@ class Service final : public api::Notifier {
     [[nodiscard]] Outcome<bool> run_round(api::Context& context, Progress& progress);
     /// Handles one batch of each of two queues. Returns true if more is waiting.
     [[nodiscard]] Outcome<bool> collect(api::Context& context, sql::Database& database,
-                                                  std::initializer_list<Queue> queues,
-                                                  Progress& progress) const;
+                                        std::initializer_list<Queue> queues,
+                                        Progress& progress) const;
     void start_delivery(api::Context& context, const std::string& destination);
     /// Sends a destination's messages until none is due.
-    [[nodiscard]] Outcome<void> deliver(api::Context& context,
-                                                  const std::string& destination);
+    [[nodiscard]] Outcome<void> deliver(api::Context& context, const std::string& destination);
     void report(Error error);
     void pause(uint64_t ms);
 

@@ -2,7 +2,7 @@
 
 #include <common/jsonrpc/response.hpp>
 #include <common/net/http_client.hpp>
-#include <wallet/api/slack_text.hpp>
+#include <wallet/chat/slack_text.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/payments/metadata.hpp>
 #include <wallet/payments/user_text.hpp>
@@ -27,8 +27,7 @@ constexpr std::string_view SLACK_OUTAGES[] = {
     "token_expired",    "token_revoked"};
 
 Attempt slack_rate_limit(uint64_t wait_ms) {
-    return {Attempt::Status::unavailable, msg::slack_rate_limited(),
-            wait_ms};
+    return {Attempt::Status::unavailable, msg::slack_rate_limited(), wait_ms};
 }
 
 uint64_t retry_after_ms_of(const net::HttpClientResponse& response) {
@@ -47,7 +46,8 @@ Attempt slack_rejection(std::string_view method, std::string_view error) {
         return {skipped};
     }
     return {std::ranges::count(SLACK_OUTAGES, error) != 0 ? unavailable : failed,
-            msg::slack_rejected({.error = payments::valid_prefix(error, SLACK_ERROR_BYTES_MAX), .method = method})};
+            msg::slack_rejected(
+                {.error = payments::valid_prefix(error, SLACK_ERROR_BYTES_MAX), .method = method})};
 }
 
 }  // namespace
@@ -93,9 +93,7 @@ SlackResult<jsonrpc::Document> SlackClient::call(const std::string& method,
     }
     auto document = jsonrpc::parse(std::move(response->body));
     if (response->status != 200 || !document) {
-        return Err(Attempt{
-            unavailable,
-            msg::slack_unexpected({.status = response->status})});
+        return Err(Attempt{unavailable, msg::slack_unexpected({.status = response->status})});
     }
     if (jsonrpc::text_of(document->root(), "ok") != "true") {
         return Err(slack_rejection(method, jsonrpc::text_of(document->root(), "error")));
@@ -144,7 +142,7 @@ Attempt SlackClient::post_message(const std::string& channel, std::string_view t
         call("chat.postMessage",
              fmt::format("channel={}&text={}&mrkdwn=false&unfurl_links=false&unfurl_media=false",
                          identity::url_encode(channel),
-                         identity::url_encode(api::escape_slack_text(text))));
+                         identity::url_encode(chat::escape_slack_text(text))));
     return response ? Attempt{} : response.error();
 }
 

@@ -9,10 +9,6 @@ namespace {
 
 constexpr size_t APP_NAME_BYTES_MAX = 35;
 constexpr size_t COMMAND_LETTERS_MAX = 31;
-constexpr Wording APP_DESCRIPTION{"Thank colleagues with coins",
-                                            "同僚に感謝のコインを贈ります"};
-constexpr Wording USAGE_HINT{"@colleague 20 for the review | balance | help",
-                                       "@相手 20 ありがとう | 残高 | ヘルプ"};
 /// chat:write.public lets the bot post to a public channel without an invitation.
 constexpr std::string_view BOT_SCOPES[] = {"commands", "chat:write", "chat:write.public",
                                            "users:read", "users:read.email"};
@@ -36,8 +32,8 @@ std::string slack_manifest(const payments::Coin& coin, const payments::Company& 
     const std::string name = command_name(coin.symbol);
     jsonrpc::Writer out;
     out.begin_object().key("display_information").begin_object();
-    out.key("name").string(payments::valid_prefix(company.coin_name, APP_NAME_BYTES_MAX));
-    out.key("description").string(APP_DESCRIPTION.in(company.language)).end_object();
+    out.key("name").string(payments::valid_prefix(company.coin_name_or(coin), APP_NAME_BYTES_MAX));
+    out.key("description").string(msg::slack_app_description().in(company.language)).end_object();
 
     out.key("features").begin_object();
     out.key("app_home").begin_object().key("messages_tab_enabled").boolean(true);
@@ -45,8 +41,8 @@ std::string slack_manifest(const payments::Coin& coin, const payments::Company& 
     out.key("bot_user").begin_object().key("display_name").string(name).end_object();
     out.key("slash_commands").begin_array().begin_object();
     out.key("command").string("/" + name).key("url").string(public_url + "api/chat");
-    out.key("description").string(APP_DESCRIPTION.in(company.language));
-    out.key("usage_hint").string(USAGE_HINT.in(company.language));
+    out.key("description").string(msg::slack_app_description().in(company.language));
+    out.key("usage_hint").string(msg::slack_usage_hint().in(company.language));
     out.key("should_escape").boolean(true).end_object().end_array().end_object();
 
     out.key("oauth_config").begin_object().key("scopes").begin_object().key("bot").begin_array();

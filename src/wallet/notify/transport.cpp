@@ -104,12 +104,10 @@ Attempt curl_not_initialized() {
 Attempt smtp_failure(CURLcode code, long reply, bool concerns_message) {
     using enum Attempt::Status;
     if (code == CURLE_LOGIN_DENIED || reply == SMTP_LOGIN_REQUIRED) {
-        return {unavailable,
-                msg::mail_login_rejected()};
+        return {unavailable, msg::mail_login_rejected()};
     }
     if (code == CURLE_USE_SSL_FAILED) {
-        return {unavailable,
-                msg::mail_without_starttls()};
+        return {unavailable, msg::mail_without_starttls()};
     }
     if (concerns_message && reply >= 500) {
         return {failed, msg::mail_rejected({.code = reply})};
@@ -118,11 +116,9 @@ Attempt smtp_failure(CURLcode code, long reply, bool concerns_message) {
         return {deferred, msg::mail_deferred({.code = reply})};
     }
     if (code == CURLE_SEND_ERROR && reply >= 400) {
-        return {unavailable,
-                msg::mail_sender_rejected({.code = reply})};
+        return {unavailable, msg::mail_sender_rejected({.code = reply})};
     }
-    return {unavailable,
-            msg::mail_unreachable({.cause = curl_easy_strerror(code)})};
+    return {unavailable, msg::mail_unreachable({.cause = curl_easy_strerror(code)})};
 }
 
 }  // namespace
@@ -188,8 +184,7 @@ Result<void, std::string> Transport::renew_mail_token(const SmtpOptions& smtp) {
 Attempt Transport::send_mail(const SmtpOptions& smtp, const std::string& to,
                              std::string_view message) {
     if (const auto renewed = renew_mail_token(smtp); !renewed) {
-        return {Attempt::Status::unavailable,
-                msg::mail_token_failed({.cause = renewed.error()})};
+        return {Attempt::Status::unavailable, msg::mail_token_failed({.cause = renewed.error()})};
     }
     CURL* const curl = prepare(smtp.url, "smtp,smtps", SMTP_TIMEOUT_MS);
     if (curl == nullptr) {
@@ -263,8 +258,7 @@ Attempt Transport::post(const WebhookRequest& request) {
         return {};
     }
     if (checks.any_rejected && !checks.any_allowed) {
-        return {failed,
-                msg::webhook_private()};
+        return {failed, msg::webhook_private()};
     }
     if (code != CURLE_OK) {
         return {unavailable, msg::webhook_unreachable({.cause = curl_easy_strerror(code)})};

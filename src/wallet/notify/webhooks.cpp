@@ -19,7 +19,6 @@
 namespace otento::notify {
 namespace {
 
-
 constexpr size_t WEBHOOK_URL_BYTES_MAX = 2'000;
 constexpr size_t WEBHOOK_KEY_BYTES = 32;
 constexpr std::string_view WEBHOOK_TOPICS[] = {"bonus", "payment", "redemption"};

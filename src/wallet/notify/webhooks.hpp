@@ -23,10 +23,9 @@ struct Webhook {
 [[nodiscard]] Outcome<std::vector<Webhook>> list_webhooks(sql::Database& database);
 /// Stores a webhook with the URL and topics of `wanted`. Fails with INVALID_WEBHOOK.
 [[nodiscard]] Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted,
-                                                        bool allow_private);
+                                              bool allow_private);
 /// Deletes a webhook, which gets no further messages. Returns its URL, or WEBHOOK_NOT_FOUND.
-[[nodiscard]] Outcome<std::string> delete_webhook(sql::Database& database,
-                                                            const std::string& id);
+[[nodiscard]] Outcome<std::string> delete_webhook(sql::Database& database, const std::string& id);
 
 struct WebhookEvent {
     std::string_view topic{};

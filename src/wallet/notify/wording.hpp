@@ -1,4 +1,4 @@
-// Puts notifications into words, in English or Japanese.
+// Puts notifications into words.
 #pragma once
 
 #include <wallet/notify/notifications.hpp>
@@ -21,7 +21,8 @@ struct Description {
     bool is_private = false;
     std::string link{};  ///< A page route, such as "#/history".
 };
-[[nodiscard]] Description describe(const Notification& notification, const Audience& audience);
+[[nodiscard]] Description word_notification(const Notification& notification,
+                                            const Audience& audience);
 /// Returns the sentence that announces a bonus to all colleagues.
 [[nodiscard]] std::string announce_bonus(const Notification& bonus,
                                          const std::vector<std::string>& recipient_names,

@@ -27,12 +27,12 @@ std::span<const otento::payments::Migration> otento::payments::migrations() noex
 otento_module(payments
   DEPS coin custody jwt money sql table
   LIBS fmt::fmt PkgConfig::utf8proc ${CCTZ_LIBRARY}
-  SOURCES admin.cpp approvals.cpp audit_log.cpp chat_links.cpp csv_import.cpp history.cpp metadata.cpp payments.cpp
-    reconciliation.cpp recovery.cpp rejections.cpp schema.cpp sessions.cpp users.cpp worker.cpp ${schema_source}
-    contract_calls.cpp index_store.cpp indexer.cpp payment_creation.cpp repair.cpp sender.cpp
-    chat_replies.cpp employees.cpp logins.cpp merged_history.cpp merges.cpp
-    user_changes.cpp user_emails.cpp user_search.cpp user_text.cpp user_text_cache.cpp
-    account_match.cpp role_rules.cpp company.cpp events.cpp images.cpp
-    admin_operations.cpp approval_limit.cpp payroll.cpp payroll_batch.cpp payroll_file.cpp payroll_queue.cpp
-    payroll_key.cpp payroll_recovery.cpp proofs.cpp proposals.cpp
-  TESTS access_rules_test.cpp approvals_test.cpp engine_test.cpp payments_test.cpp payroll_key_test.cpp payroll_test.cpp users_test.cpp)
+  SOURCES account_match.cpp admin.cpp admin_operations.cpp approval_limit.cpp approvals.cpp audit_log.cpp bonuses.cpp
+    chat_links.cpp chat_replies.cpp company.cpp contract_calls.cpp csv_import.cpp employees.cpp events.cpp hidden_posts.cpp
+    history.cpp images.cpp index_store.cpp indexer.cpp logins.cpp merged_history.cpp merges.cpp metadata.cpp payment_creation.cpp
+    payments.cpp payroll.cpp payroll_batch.cpp payroll_file.cpp payroll_key.cpp payroll_queue.cpp payroll_recovery.cpp proofs.cpp
+    proposals.cpp reconciliation.cpp recovery.cpp rejections.cpp repair.cpp role_rules.cpp schema.cpp sender.cpp sessions.cpp
+    user_changes.cpp user_emails.cpp user_ids.cpp user_search.cpp user_text.cpp user_text_cache.cpp users.cpp worker.cpp
+    ${schema_source}
+  TESTS access_rules_test.cpp approvals_test.cpp chat_links_test.cpp engine_test.cpp history_test.cpp payments_test.cpp
+    payroll_key_test.cpp payroll_test.cpp user_text_test.cpp users_test.cpp)

@@ -78,7 +78,7 @@ Outcome<void> store_operations(sql::Database& database, const std::string& event
                                                                : "failed";
         values.insert(values.end(), {event_id, static_cast<int64_t>(one.position), one.user_id,
                                      one.amount.to_decimal(), static_cast<int64_t>(one.attempt),
-                                     std::string(state), one.payment_id, one.failure});
+                                     std::string(state), one.payment_id, one.failure.stored()});
     }
     return insert_many(database, INSERT_OPERATIONS, 8, std::move(values));
 }
@@ -94,7 +94,7 @@ Outcome<std::map<std::string, Unconfirmed>> unconfirmed_operations(sql::Database
         if (row.text("state") == "failed") {
             event.failed += count;
             event.failed_amount = event.failed_amount + row.amount("amount") * uint256(count);
-            event.failure = row.text("failure");
+            event.failure = row.message("failure");
         } else {
             event.pending += count;
         }

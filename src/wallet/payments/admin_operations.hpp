@@ -16,7 +16,7 @@ struct AdminOperation {
     uint256 amount{};          ///< The total that the call creates, removes or allows.
     uint64_t attempt = 0;      ///< For a payroll line, the number of the attempt, counted from 1.
     std::string payment_id{};  ///< Empty while a payroll line is queued.
-    std::string failure{};     ///< The reason why a payroll line cannot get a payment.
+    Message failure{};         ///< The reason why a payroll line cannot get a payment.
 };
 /// Stores the operations of an audit event. For a position that exists, it changes only the payment
 /// and the failure.
@@ -28,7 +28,7 @@ struct Unconfirmed {
     uint64_t pending = 0;
     uint64_t failed = 0;
     uint256 failed_amount{};
-    std::string failure{};  ///< The reason why one of them failed.
+    Message failure{};  ///< The reason why one of them failed.
 };
 /// Returns the pending and failed operations by event ID, for at least all events since `since_ms`.
 /// The cost does not depend on the number of confirmed operations.

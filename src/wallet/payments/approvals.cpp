@@ -3,7 +3,6 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/idempotency_key.hpp>
-#include <wallet/payments/payroll.hpp>
 
 #include <fmt/format.h>
 
@@ -23,8 +22,8 @@ Outcome<void> set_recipients(const AdminContext& context, Action& action,
                              std::span<const std::string> user_ids) {
     action.recipients = user_ids.size();
     if (action.kind == to_string(Kind::grant)) {
-        action.description.clear();
-        TRY(const std::string summary, describe_action(context, action));
+        action.description = {};
+        TRY(const Message summary, describe_action(context, action));
         TRY(action.description, with_user_labels(context.database, summary, user_ids));
     }
     return {};
@@ -74,22 +73,6 @@ Outcome<std::vector<std::string>> take_existing(const AdminContext& context,
     return out;
 }
 
-/// Cancels the scheduled grants that are still queued and that would undo an administrator's own
-/// allowance or new period.
-Outcome<void> cancel_queued_grants(sql::Database& database, const PaymentRequest& request) {
-    if (request.kind == Kind::period) {
-        TRY_VOID(database.run("DELETE FROM allowance_queue"));
-    } else if (request.kind == Kind::grant) {
-        sql::Executions ids;
-        for (const std::string& id : request.users) {
-            ids.push_back({id});
-        }
-        TRY_VOID(
-            database.write_each("DELETE FROM allowance_queue WHERE person = $1", std::move(ids)));
-    }
-    return {};
-}
-
 /// Creates the payments of an action and records it in the audit log.
 Outcome<Submission> carry_out(const AdminContext& context, std::span<const PaymentRequest> requests,
                               AuditRecord record) {
@@ -99,7 +82,7 @@ Outcome<Submission> carry_out(const AdminContext& context, std::span<const Payme
     std::vector<AdminOperation> operations;
     for (size_t i = 0; i < created.size(); ++i) {
         if (created[i].state == Payment::State::sending) {
-            TRY_VOID(cancel_queued_grants(context.database, requests[i]));
+            TRY_VOID(on_admin_payment.run(context.database, requests[i]));
         }
         out.payment_ids.push_back(created[i].id);
         operations.push_back({.position = i,
@@ -154,10 +137,6 @@ Outcome<Submission> carry_out_proposal(const AdminContext& context, const Propos
         TRY_VOID(record_action(context, record));
         return Submission{};
     }
-    if (action.kind == PAYROLL_ACTION) {
-        TRY_VOID(start_approved_payroll(context, proposal));
-        return Submission{.payroll_name = action.note};
-    }
     if (action.kind == to_string(Kind::grant)) {
         return approve_allowances(context, record);
     }
@@ -172,8 +151,7 @@ Outcome<Submission> carry_out_proposal(const AdminContext& context, const Propos
 }  // namespace
 
 Error unknown_proposal_kind() {
-    return Error(PROPOSAL_NOT_FOUND,
-                 msg::proposal_kind_unknown());
+    return Error(PROPOSAL_NOT_FOUND, msg::proposal_kind_unknown());
 }
 
 std::string make_request_id(const AdminContext& context, const Action& action,

@@ -18,6 +18,9 @@ namespace otento::payments {
 [[nodiscard]] Outcome<std::optional<Submission>> find_repeated_request(sql::Database& database,
                                                                        const std::string& id);
 
+/// Runs for each pending payment that submit_or_propose() or the approval of its proposal creates.
+inline Hook<const PaymentRequest&> on_admin_payment;
+
 /// Submits a mint, burn, allowance, new period, pause or resume, or proposes it if it exceeds the
 /// rest of the administrator's limit. Repeating the request with the same idempotency key returns
 /// the same payments or proposal, and neither uses the limit nor adds an audit event.

@@ -2,6 +2,7 @@
 
 #include <wallet/payments/payroll.hpp>
 #include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/payments/testing/payments_fixture.hpp>
 
 namespace otento::payments {
 namespace {
@@ -97,7 +98,7 @@ TEST_F(ApprovalsTest, pages_and_searches_the_log_and_rejects_changes_to_it) {
         if (page.empty()) {
             break;
         }
-        descriptions.push_back(page[0].description);
+        descriptions.push_back(page[0].description.english());
         query.before = page[0].cursor;
     }
     EXPECT_EQ(descriptions, (std::vector<std::string>{"mint 1 SUN for Jo (jo@x) [pending]",
@@ -109,6 +110,45 @@ TEST_F(ApprovalsTest, pages_and_searches_the_log_and_rejects_changes_to_it) {
     EXPECT_FALSE(list_audit_events(*database, 9, {.before = "x"}));
     EXPECT_FALSE(database->run("UPDATE deeds SET deed = ''"));
     EXPECT_FALSE(database->run("DELETE FROM deeds"));
+}
+
+class ApprovalLimit : public PaymentsTest {
+  protected:
+    AdminContext as(const User& admin, const std::string& idempotency_key = "") {
+        return {*database, signer, coin, admin, idempotency_key};
+    }
+};
+
+TEST_F(ApprovalLimit, mints_above_the_limit_once_after_a_second_approval) {
+    const User aoi = user("Aoi", Role::admin);
+    const User genki = user("Genki", Role::admin);
+    ASSERT_TRUE(set_approval_limit(as(aoi), 10'000));
+    EXPECT_EQ(change_supply(as(aoi, "at"), Kind::mint, taro.id, "100")->payment_ids.size(), 1u);
+    const auto mint = [&] { return *change_supply(as(aoi, "above"), Kind::mint, taro.id, "101"); };
+    const std::string id = mint().proposal_id;
+    ASSERT_FALSE(id.empty());
+    EXPECT_EQ(mint().proposal_id, id);
+    EXPECT_EQ(approve_proposal(as(aoi), id).error().code, SELF_APPROVAL);
+    EXPECT_EQ(pending_count(), 1u);
+
+    const auto approved = approve_proposal(as(genki), id);
+    ASSERT_TRUE(approved) << approved.error().text;
+    EXPECT_EQ(mint().payment_ids, approved->payment_ids);
+    EXPECT_EQ(approve_proposal(as(genki), id).error().code, PROPOSAL_NOT_FOUND);
+    EXPECT_EQ(pending_count(), 2u);
+    EXPECT_TRUE(list_proposals(*database)->empty());
+    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Genki");
+    EXPECT_EQ(list_audit_events(*database, 10)->front().proposer_name, "Aoi");
+}
+
+TEST_F(ApprovalLimit, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
+    const User aoi = user("Aoi", Role::admin);
+    EXPECT_EQ(set_approval_limit(as(aoi), 100)->proposal_id, "");
+    EXPECT_EQ(set_approval_limit(as(aoi), 50)->proposal_id, "");
+    const std::string id = set_approval_limit(as(aoi), 51)->proposal_id;
+    EXPECT_FALSE(*is_within_approval_limit(*database, 51));
+    ASSERT_TRUE(approve_proposal(as(user("Genki", Role::admin)), id));
+    EXPECT_TRUE(*is_within_approval_limit(*database, 51));
 }
 
 }  // namespace

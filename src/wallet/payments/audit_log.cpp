@@ -19,12 +19,12 @@ constexpr size_t USER_ID_DIGITS = 32;
 
 constexpr std::string_view INSERT_AUDIT_EVENT = R"(
     INSERT INTO deeds(id, person, deed, at_ms, action, step, proposer, target, amount, recipients,
-                      note, operations, counted, request, search_text)
-    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15))";
+                      note, operations, counted, request, search_text, message)
+    VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16))";
 
 // Events of earlier releases have no search text.
 constexpr std::string_view SELECT_AUDIT_EVENTS = R"(
-    SELECT d.id, p.name AS admin_name, p.email AS admin_email, d.deed, d.at_ms, d.action, d.target, d.amount, d.recipients,
+    SELECT d.id, p.name AS admin_name, p.email AS admin_email, d.deed, d.message, d.at_ms, d.action, d.target, d.amount, d.recipients,
            d.note, d.step, q.name AS proposer_name, t.name AS user_name, d.operations, t.email AS user_email
     FROM deeds d
     LEFT JOIN people p ON p.id = d.person
@@ -52,7 +52,8 @@ Outcome<std::string> with_user_names(sql::Database& database, std::string_view t
 }
 
 Outcome<std::string> append_event(sql::Database& database, const User& admin,
-                                  const std::string& description, const AuditRecord& record) {
+                                  const Message& message, const AuditRecord& record) {
+    const std::string description = message.english();
     // Distinct times keep consecutive events in their order.
     TRY(const auto latest, database.run("SELECT max(at_ms) FROM deeds"));
     const int64_t at_ms = std::max(static_cast<int64_t>(now_ms()), latest[0].number() + 1);
@@ -65,7 +66,8 @@ Outcome<std::string> append_event(sql::Database& database, const User& admin,
          record.proposer_id, action.user_id, action.amount.to_decimal(),
          static_cast<int64_t>(action.recipients), action.note,
          static_cast<int64_t>(record.operations.size()), int64_t{record.counts_against_limit},
-         record.request_id, search_form(admin.name + " " + admin.email + " " + description)}));
+         record.request_id, search_form(admin.name + " " + admin.email + " " + description),
+         message.stored()}));
     return id;
 }
 
@@ -82,15 +84,18 @@ std::string audit_search_pattern(std::string_view text) {
 void add_outcome(AuditEvent& event) {
     const Unconfirmed& open = event.unconfirmed;
     event.outcome = open.pending > 0 ? "sending" : open.failed > 0 ? "failed" : "done";
+    Message& text = event.description;
     if (open.pending > 0) {
-        event.description += " [pending]";
+        text = msg::outcome_pending({.event = text});
     } else if (open.failed == 0) {
-        event.description += " [confirmed]";
+        text = msg::outcome_confirmed({.event = text});
     } else if (open.failed == event.operations) {
-        event.description += fmt::format(" [failed: {}]", open.failure);
+        text = msg::outcome_failed({.cause = open.failure, .event = text});
     } else {
-        event.description += fmt::format(" [{} of {} transactions failed: {}]", open.failed,
-                                         event.operations, open.failure);
+        text = msg::outcome_partly_failed({.cause = open.failure,
+                                           .event = text,
+                                           .failed = open.failed,
+                                           .total = event.operations});
     }
 }
 
@@ -98,7 +103,7 @@ AuditEvent audit_event_of(const sql::Row& row) {
     return {.cursor = fmt::format("{}.{}", row.number("at_ms"), row.text("id")),
             .admin_name = row.text("admin_name"),
             .admin_email = row.text("admin_email"),
-            .description = row.text("deed"),
+            .description = row.message(row.text("message").empty() ? "deed" : "message"),
             .at_ms = row.natural("at_ms"),
             .action = {.kind = row.text("action"),
                        .user_id = row.text("target"),
@@ -126,8 +131,8 @@ Outcome<std::string> user_label(sql::Database& database, const std::string& id) 
     return user->email.empty() ? user->name : fmt::format("{} ({})", user->name, user->email);
 }
 
-Outcome<std::string> with_user_labels(sql::Database& database, const std::string& text,
-                                      std::span<const std::string> user_ids) {
+Outcome<Message> with_user_labels(sql::Database& database, const Message& text,
+                                  std::span<const std::string> user_ids) {
     constexpr size_t LABELS_MAX = 50;
     std::vector<std::string> labels;
     std::set<std::string_view> seen;
@@ -136,50 +141,51 @@ Outcome<std::string> with_user_labels(sql::Database& database, const std::string
             TRY(labels.emplace_back(), user_label(database, id));
         }
     }
-    return fmt::format("{} [users: {}{}]", text, fmt::join(labels, ", "),
-                       seen.size() > labels.size() ? ", …" : "");
+    const std::string users =
+        fmt::format("{}{}", fmt::join(labels, ", "), seen.size() > labels.size() ? ", …" : "");
+    return msg::with_users({.action = text, .users = users});
 }
 
-Outcome<std::string> describe_action(const AdminContext& context, const Action& action) {
+Outcome<Message> describe_action(const AdminContext& context, const Action& action) {
     if (!action.description.empty()) {
         return action.description;
     }
-    const std::string amount = fmt::format(
-        "{} {}", money::format_amount(action.amount, context.coin.decimals), context.coin.symbol);
-    const std::string people =
-        fmt::format("{} {}", action.recipients, action.recipients == 1 ? "person" : "people");
+    const std::string amount = with_symbol(context.coin, action.amount);
+    const Message people = action.recipients == 1
+                               ? msg::one_person()
+                               : msg::several_people({.count = action.recipients});
     const std::string& kind = action.kind;
     if (kind == to_string(Kind::mint) || kind == to_string(Kind::burn)) {
-        TRY(const std::string user, user_label(context.database, action.user_id));
-        return fmt::format("{} {} {} {}{}", kind, amount,
-                           kind == to_string(Kind::mint) ? "for" : "from", user,
-                           action.note.empty() ? "" : fmt::format(", \"{}\"", action.note));
+        TRY(std::string user, user_label(context.database, action.user_id));
+        user += action.note.empty() ? "" : fmt::format(", \"{}\"", action.note);
+        return kind == to_string(Kind::mint) ? msg::mint_coins({.amount = amount, .user = user})
+                                             : msg::burn_coins({.amount = amount, .user = user});
     }
     if (kind == to_string(Kind::grant)) {
         return msg::grant_allowance({.amount = amount, .people = people});
     }
-    if (kind == PAYROLL_ACTION || kind == UPLOAD_ACTION) {
-        return fmt::format("{} the payroll \"{}\": {} for {}",
-                           kind == UPLOAD_ACTION ? "upload" : "pay", action.note, amount, people);
+    if (kind == PAYROLL_ACTION) {
+        return msg::pay_payroll({.amount = amount, .name = action.note, .people = people});
     }
-    if (kind == LIMIT_ACTION) {
-        return msg::set_limit({.amount = amount});
+    if (kind == UPLOAD_ACTION) {
+        return msg::upload_payroll({.amount = amount, .name = action.note, .people = people});
     }
-    if (kind == IMPORT_ACTION) {
-        return msg::import_people({.people = people});
-    }
-    return kind == to_string(Kind::period) ? msg::start_period() : kind + " all payments";
+    return kind == LIMIT_ACTION              ? msg::set_limit({.amount = amount})
+           : kind == IMPORT_ACTION           ? msg::import_people({.people = people})
+           : kind == to_string(Kind::period) ? msg::start_period()
+           : kind == to_string(Kind::pause)  ? msg::pause_payments()
+                                             : msg::resume_payments();
 }
 
 Outcome<std::string> record_action(const AdminContext& context, const AuditRecord& record) {
-    TRY(std::string description, describe_action(context, record.action));
+    TRY(Message description, describe_action(context, record.action));
     if (record.step == Step::proposed) {
         description = msg::proposed_action({.action = description});
     } else if (record.step != Step::did) {
         TRY(const std::string proposer, user_label(context.database, record.proposer_id));
-        description =
-            fmt::format("{} the proposal of {} to {}", STEP_NAMES[static_cast<size_t>(record.step)],
-                        proposer, description);
+        description = record.step == Step::approved
+                          ? msg::approved_action({.action = description, .proposer = proposer})
+                          : msg::withdrew_action({.action = description, .proposer = proposer});
     }
     TRY(std::string id, append_event(context.database, context.admin, description, record));
     TRY_VOID(store_operations(context.database, id, record.operations));
@@ -187,9 +193,8 @@ Outcome<std::string> record_action(const AdminContext& context, const AuditRecor
 }
 
 Outcome<void> record_audit_event(sql::Database& database, const User& admin,
-                                 const std::string& description) {
-    TRY(const std::string named, with_user_names(database, description));
-    TRY_VOID(append_event(database, admin, named, {}));
+                                 const Message& description) {
+    TRY_VOID(append_event(database, admin, description, {}));
     return {};
 }
 
@@ -236,12 +241,12 @@ Outcome<std::vector<AuditEvent>> list_audit_events(sql::Database& database, int6
     if (rows.empty()) {
         return out;
     }
-    TRY(auto unconfirmed,
-        unconfirmed_operations(database, rows.back().natural("at_ms")));
+    TRY(auto unconfirmed, unconfirmed_operations(database, rows.back().natural("at_ms")));
     for (const sql::Row& row : rows) {
         AuditEvent event = audit_event_of(row);
-        if (event.action.kind.empty()) {
-            TRY(event.description, with_user_names(database, event.description));
+        if (event.action.kind.empty() && row.text("message").empty()) {
+            TRY(std::string named, with_user_names(database, row.text("deed")));
+            event.description = Message::from_stored(std::move(named));
         } else if (event.operations > 0) {
             event.unconfirmed = unconfirmed[row.text("id")];
             add_outcome(event);

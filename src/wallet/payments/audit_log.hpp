@@ -21,7 +21,7 @@ struct Action {
     uint64_t recipients = 0;  ///< The number of people in a payroll, an import or an allowance.
     std::string note{};       ///< The message of a mint or burn, or the name of a payroll batch.
     /// For a kind that another module defines, the words that follow "proposed to".
-    std::string description{};
+    Message description{};
     /// For such a kind, the parameters that an approval needs. Only proposals store them.
     std::map<std::string, std::string> details{};
 
@@ -42,23 +42,21 @@ struct AuditRecord {
     bool counts_against_limit = false;
     std::span<const AdminOperation> operations{};  ///< The contract calls that carry it out.
 };
-/// Returns an English description of an action, such as "start a new bonus period".
-[[nodiscard]] Outcome<std::string> describe_action(const AdminContext& context,
-                                                   const Action& action);
+/// Returns the description of an action, such as "start a new bonus period".
+[[nodiscard]] Outcome<Message> describe_action(const AdminContext& context, const Action& action);
 /// Returns "Name (address)", which tells namesakes apart, or the ID if no user has it.
 [[nodiscard]] Outcome<std::string> user_label(sql::Database& database, const std::string& id);
 
 /// Returns `text`, followed by the labels of the first 50 distinct users in square brackets.
-[[nodiscard]] Outcome<std::string> with_user_labels(sql::Database& database,
-                                                    const std::string& text,
-                                                    std::span<const std::string> user_ids);
+[[nodiscard]] Outcome<Message> with_user_labels(sql::Database& database, const Message& text,
+                                                std::span<const std::string> user_ids);
 
 /// Appends an action of the context's administrator to the audit log, and returns the event's ID.
 [[nodiscard]] Outcome<std::string> record_action(const AdminContext& context,
                                                  const AuditRecord& record);
 /// Appends an action by `admin` that is complete and has only a description.
 [[nodiscard]] Outcome<void> record_audit_event(sql::Database& database, const User& admin,
-                                               const std::string& description);
+                                               const Message& description);
 
 /// Returns the payments of the action that was carried out for this request ID, if there is one.
 [[nodiscard]] Outcome<std::optional<Submission>> find_earlier_result(sql::Database& database,
@@ -73,10 +71,10 @@ struct AuditEvent {
     std::string cursor{};  ///< The event's position, for AuditQuery::before.
     std::string admin_name{};
     std::string admin_email{};
-    std::string description{};  ///< An English description with names and the outcome.
-    uint64_t at_ms = 0;         ///< The time of the action in Unix milliseconds.
-    Action action{};            ///< Its kind is empty if the event has only a description.
-    std::string step{};         ///< The name of a Step, or empty.
+    Message description{};  ///< A description with names and the outcome.
+    uint64_t at_ms = 0;     ///< The time of the action in Unix milliseconds.
+    Action action{};        ///< Its kind is empty if the event has only a description.
+    std::string step{};     ///< The name of a Step, or empty.
     std::string proposer_name{};
     std::string user_name{};  ///< The name of the user in `action`.
     std::string user_email{};

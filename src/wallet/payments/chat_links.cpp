@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/jwt/sign.hpp>
+#include <wallet/payments/merges.hpp>
 #include <wallet/payments/metadata.hpp>
 #include <wallet/payments/user_text.hpp>
 
@@ -103,6 +104,18 @@ Outcome<std::optional<User>> find_chat_user(sql::Database& database,
         return std::optional<User>{};
     }
     return find_user(database, rows[0].text());
+}
+
+void keep_chat_links_current() {
+    on_access_revoked.add([](sql::Database& database, const User& user) -> Outcome<void> {
+        TRY_VOID(database.run("DELETE FROM chats WHERE person = $1", {user.id}));
+        return {};
+    });
+    on_users_merged.add([](sql::Database& database, const Merge& merge) -> Outcome<void> {
+        TRY_VOID(database.run("UPDATE chats SET person = $2 WHERE person = $1",
+                              {merge.duplicate.id, merge.kept.id}));
+        return {};
+    });
 }
 
 }  // namespace otento::payments

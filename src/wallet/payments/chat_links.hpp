@@ -40,4 +40,7 @@ struct ChatLink {
 [[nodiscard]] Outcome<void> unlink_chat_account(sql::Database& database, const User& user,
                                                 const std::string& chat_account);
 
+/// Makes links end when their user is disabled, and follow a user who is merged.
+void keep_chat_links_current();
+
 }  // namespace otento::payments

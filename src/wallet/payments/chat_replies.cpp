@@ -36,14 +36,15 @@ Outcome<std::vector<ChatReply>> claim_chat_replies(sql::Database& database) {
     std::vector<ChatReply> out;
     for (const sql::Row& row : rows) {
         if (row.number("expires_ms") <= now) {
-            TRY_VOID(delete_chat_reply(database, row.text()));
+            TRY_VOID(delete_chat_reply(database, row.text("payment")));
             continue;
         }
         TRY(const auto claimed,
             database.run(CLAIM_CHAT_REPLY, {row.text("payment"), now, now + CHAT_REPLY_RETRY_MS}));
         if (!claimed.empty()) {
-            out.push_back(
-                {.payment_id = row.text("payment"), .url = row.text("url"), .announcement = row.text("announcement")});
+            out.push_back({.payment_id = row.text("payment"),
+                           .url = row.text("url"),
+                           .announcement = row.text("announcement")});
         }
     }
     return out;

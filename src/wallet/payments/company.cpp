@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <cctype>
+#include <charconv>
+#include <ranges>
 #include <set>
 
 namespace otento::payments {
@@ -40,8 +42,11 @@ Outcome<void> validate_values(const std::vector<CompanyValue>& values) {
             !ids.insert(value.id).second) {
             return fail(INVALID_REQUEST, msg::value_id_invalid());
         }
-        if (value.name.empty() ||
-            std::max(value.name.size(), value.name_ja.size()) > COMPANY_NAME_BYTES_MAX) {
+        const auto is_too_long = [](const std::string& name) {
+            return name.size() > COMPANY_NAME_BYTES_MAX;
+        };
+        if (value.name.empty() || is_too_long(value.name) ||
+            std::ranges::any_of(value.names | std::views::values, is_too_long)) {
             return fail(INVALID_REQUEST, msg::value_name_invalid({.max = COMPANY_NAME_BYTES_MAX}));
         }
     }
@@ -73,56 +78,101 @@ std::string Company::value_name(std::string_view category, Language in) const {
     if (found == values.end()) {
         return std::string(category);
     }
-    return in == Language::ja && !found->name_ja.empty() ? found->name_ja : found->name;
+    const auto translated = found->names.find(std::string(in.code));
+    return translated == found->names.end() ? found->name : translated->second;
 }
 
-Outcome<Company> read_company(sql::Database& database, const Coin& coin) {
-    constexpr std::string_view SELECT = R"(
-        SELECT c.coin_name, c.logo, c.color, c.time_zone, c.language, c.leaver_balance,
-               v.id, v.name, v.name_ja, c.leaver_grace_days
-        FROM company c LEFT JOIN company_values v ON TRUE ORDER BY v.position)";
-    TRY(const auto rows, database.run(SELECT));
-    if (rows.empty()) {
-        return Company{.coin_name = coin.name};
+void Company::set(std::string_view name, const std::string& value) {
+    for (const Setting& setting : SETTINGS) {
+        if (setting.name == name && setting.text != nullptr) {
+            this->*setting.text = value;
+        } else if (setting.name == name) {
+            std::from_chars(value.data(), value.data() + value.size(), this->*setting.number);
+        }
     }
-    const sql::Row& first = rows[0];
-    Company out{
-        .coin_name = first.text("coin_name").empty() ? coin.name : first.text("coin_name"),
-        .logo = first.text("logo"),
-        .color = first.text("color"),
-        .time_zone = first.text("time_zone"),
-        .language = language_from(first.text("language")).value_or(Language{}),
-        .leaver_balance = first.text("leaver_balance") == "burn" ? LeaverBalance::burn : LeaverBalance::keep,
-        .leaver_grace_days = first.natural("leaver_grace_days")};
+}
+
+std::string format_time(const std::string& format, uint64_t at_ms, const cctz::time_zone& zone) {
+    const cctz::seconds time(static_cast<int64_t>(at_ms / 1'000));
+    return cctz::format(format, cctz::time_point<cctz::seconds>(time), zone);
+}
+
+Outcome<Company> read_company(sql::Database& database) {
+    constexpr std::string_view SELECT = R"(
+        SELECT c.coin_name, c.logo, c.color, c.time_zone, c.language, c.leaver_balance, c.leaver_grace_days,
+               v.id, v.name, v.name_ja
+        FROM company c LEFT JOIN company_values v ON TRUE ORDER BY v.position)";
+    TRY(const auto found,
+        database.run_together(
+            {{SELECT, sql::Executions(1)},
+             {"SELECT name, subject, value FROM company_settings", sql::Executions(1)}}));
+    const std::vector<sql::Row>& rows = found[0][0];
+    if (rows.empty()) {
+        return Company{};
+    }
+    Company out{.logo = rows[0].text("logo"),
+                .language = language_from(rows[0].text("language")).value_or(Language{})};
+    for (const Setting& setting : SETTINGS) {
+        if (!setting.column.empty()) {
+            out.set(setting.name, rows[0].text(setting.column));
+        }
+    }
     for (const sql::Row& row : rows) {
         if (!row.text("id").empty()) {
-            out.values.push_back({.id = row.text("id"), .name = row.text("name"), .name_ja = row.text("name_ja")});
+            out.values.push_back({.id = row.text("id"), .name = row.text("name")});
+        }
+        if (!row.text("name_ja").empty()) {
+            out.values.back().names["ja"] = row.text("name_ja");
+        }
+    }
+    for (const sql::Row& row : found[1][0]) {
+        if (row.text("subject").empty()) {
+            out.set(row.text("name"), row.text("value"));
+        } else if (const auto value =
+                       std::ranges::find(out.values, row.text("subject"), &CompanyValue::id);
+                   value != out.values.end()) {
+            value->names[row.text("name")] = row.text("value");
         }
     }
     return out;
 }
 
 Outcome<void> write_company(sql::Database& database, const Company& company) {
-    constexpr std::string_view UPDATE = R"(
-        UPDATE company SET coin_name = $1, logo = $2, color = $3, time_zone = $4, language = $5,
-                           leaver_balance = $6, leaver_grace_days = $7)";
     TRY_VOID(validate_company(company));
+    std::string update = "UPDATE company SET logo = $1, language = $2";
+    std::vector<sql::Value> columns{company.logo, std::string(company.language.code)};
+    sql::Executions settings;
+    for (const Setting& setting : SETTINGS) {
+        const std::string value = setting.text != nullptr ? company.*setting.text
+                                                          : std::to_string(company.*setting.number);
+        if (setting.column.empty()) {
+            settings.push_back({std::string(setting.name), "", value});
+        } else {
+            columns.emplace_back(value);
+            update += fmt::format(", {} = ${}", setting.column, columns.size());
+        }
+    }
+    sql::Executions values;
+    for (const CompanyValue& value : company.values) {
+        values.push_back({value.id, std::ssize(values), value.name, ""});
+        for (const auto& [language, name] : value.names) {
+            if (language == "ja") {
+                values.back().back() = name;
+            } else {
+                settings.push_back({language, value.id, name});
+            }
+        }
+    }
     return sql::transact(database, [&]() -> Outcome<void> {
-        TRY_VOID(database.run(
-            UPDATE, {company.coin_name, company.logo, company.color, company.time_zone,
-                     std::string(to_string(company.language)),
-                     std::string(company.leaver_balance == LeaverBalance::burn ? "burn" : "keep"),
-                     static_cast<int64_t>(company.leaver_grace_days)}));
+        TRY_VOID(database.run(update, columns));
         TRY_VOID(database.run("UPDATE leavers SET due_ms = 0 WHERE attempts = 0"));
         TRY_VOID(database.run("DELETE FROM company_values"));
-        sql::Executions rows;
-        for (const CompanyValue& value : company.values) {
-            rows.push_back(
-                {value.id, static_cast<int64_t>(rows.size()), value.name, value.name_ja});
-        }
+        TRY_VOID(database.run("DELETE FROM company_settings"));
         TRY_VOID(database.write_each(
             "INSERT INTO company_values(id, position, name, name_ja) VALUES ($1, $2, $3, $4)",
-            std::move(rows)));
+            values));
+        TRY_VOID(database.write_each(
+            "INSERT INTO company_settings(name, subject, value) VALUES ($1, $2, $3)", settings));
         return {};
     });
 }

@@ -99,8 +99,7 @@ Outcome<std::vector<std::optional<LostTransaction>>> find_lost_transactions(
             if (const auto transaction = types::decode_transaction(raw)) {
                 out[i] = LostTransaction{
                     .raw = raw,
-                    .call = {.sender = row.address("sender"),
-                             .data = transaction->data},
+                    .call = {.sender = row.address("sender"), .data = transaction->data},
                     .nonce = static_cast<int64_t>(transaction->nonce),
                     .block = row.number("block"),
                     .log_index = row.number("log_index")};

@@ -13,12 +13,12 @@ namespace otento::payments {
 namespace {
 
 constexpr size_t PROBLEMS_IN_MESSAGE_MAX = 20;
-constexpr std::string_view NOTHING_IMPORTED = "no users were imported";
 
 Outcome<std::vector<Employee>> read_employees(const table::File& file) {
     const auto records = table::read_records(file, table::Layout::employees);
     if (!records) {
-        return Err(invalid_file({&records.error(), 1}, NOTHING_IMPORTED));
+        return fail(INVALID_CSV,
+                    msg::nothing_imported({.cause = list_problems({&records.error(), 1})}));
     }
     std::vector<Employee> out;
     std::vector<table::Problem> problems;
@@ -41,39 +41,35 @@ Outcome<std::vector<Employee>> read_employees(const table::File& file) {
         const std::string email = normalize_email(record.email);
         const table::Record& first = *by_email.emplace(email, &record).first->second;
         if (&first != &record && search_form(first.name) != search_form(record.name)) {
-            problems.push_back(
-                {record.line,
-                 msg::line_has_other_name({.line = first.line})});
+            problems.push_back({record.line, msg::line_has_other_name({.line = first.line})});
         } else if (const std::string_view department = trim_spaces(record.department);
                    !department.empty()) {
             // The department decides the allowance, so the order of the lines must not choose it.
             const table::Record& other = *with_department.emplace(email, &record).first->second;
             if (trim_spaces(other.department) != department) {
                 problems.push_back(
-                    {record.line,
-                     msg::line_has_other_department({.line = other.line})});
+                    {record.line, msg::line_has_other_department({.line = other.line})});
             }
         }
         out.push_back(std::move(employee));
     }
     if (!problems.empty()) {
-        return Err(invalid_file(problems, NOTHING_IMPORTED));
+        return fail(INVALID_CSV, msg::nothing_imported({.cause = list_problems(problems)}));
     }
     return out;
 }
 
 }  // namespace
 
-Error invalid_file(std::span<const table::Problem> problems, std::string_view consequence) {
+Message list_problems(std::span<const table::Problem> problems) {
     const size_t listed = std::min(problems.size(), PROBLEMS_IN_MESSAGE_MAX);
-    std::string text;
-    for (const table::Problem& problem : problems.first(listed)) {
-        text += table::to_string(problem) + "; ";
+    Message out = table::with_line(problems.front());
+    for (const auto& [line, text] : problems.subspan(1, listed - 1)) {
+        out = msg::and_in_line({.cause = text, .earlier = out, .line = line});
     }
-    if (listed < problems.size()) {
-        text += fmt::format("{} more lines have problems; ", problems.size() - listed);
-    }
-    return {INVALID_CSV, text + std::string(consequence)};
+    return listed == problems.size()
+               ? out
+               : msg::more_lines({.cause = out, .count = problems.size() - listed});
 }
 
 Outcome<ImportSummary> import_users(const AdminContext& context, const table::File& file) {

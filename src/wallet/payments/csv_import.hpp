@@ -18,9 +18,7 @@ struct ImportSummary {
 [[nodiscard]] Outcome<ImportSummary> import_users(const AdminContext& context,
                                                   const table::File& file);
 
-/// Returns the INVALID_CSV error that lists the first problems of a file.
-/// @param consequence  Ends the message, such as "no payments were made".
-[[nodiscard]] Error invalid_file(std::span<const table::Problem> problems,
-                                 std::string_view consequence);
+/// Returns one message for the problems of a file, of which there must be one at least.
+[[nodiscard]] Message list_problems(std::span<const table::Problem> problems);
 
 }  // namespace otento::payments

@@ -62,10 +62,8 @@ const EmailHolder* trusted_holder(const std::vector<EmailHolder>& holders,
 
 /// Returns the user with the employee's details, or nothing if they change nothing.
 std::optional<User> with_imported_fields(User user, const Employee& employee) {
-    bool changed = !std::exchange(user.named_by_hr, true);
-    if (changed && !user.name.contains('@') && user.name != trim_spaces(employee.name)) {
-        user.login_name = user.name;
-    }
+    bool changed = !user.named_by_hr || user.name != trim_spaces(employee.name);
+    user.take_hr_name(std::string(trim_spaces(employee.name)));
     const auto take = [&](std::string& stored, std::string_view typed) {
         const std::string_view text = trim_spaces(typed);
         if (!text.empty() && text != stored) {
@@ -73,7 +71,6 @@ std::optional<User> with_imported_fields(User user, const Employee& employee) {
             changed = true;
         }
     };
-    take(user.name, employee.name);
     take(user.department, employee.department);
     take(user.reading, employee.reading);
     return changed ? std::optional(std::move(user)) : std::nullopt;

@@ -1,6 +1,5 @@
 // Tests the stored side of the payment engine: migrations, batches, the index and recovery.
 // tests/e2e/wallet-recovery.mjs tests the same rules against a cluster.
-#include <wallet/payments/history.hpp>
 #include <wallet/payments/index_store.hpp>
 #include <wallet/payments/recovery.hpp>
 #include <wallet/payments/schema.hpp>
@@ -9,6 +8,7 @@
 #include <ledger/types/transaction.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/testing/engine_fixture.hpp>
 #include <wallet/payments/testing/pending_payments.hpp>
 
 #include <gtest/gtest.h>
@@ -16,68 +16,12 @@
 namespace otento::payments {
 namespace {
 
-class EngineTest : public ::testing::Test {
-  protected:
-    EngineTest() {
-        EXPECT_TRUE(prepare_tables(*database));
-        EXPECT_TRUE(rebuild_balances(*database, coin));
-        EXPECT_TRUE(
-            register_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID}));
-        ann = user("Ann");
-        ben = user("Ben");
-        admin = user("Aoi", Role::admin);
-    }
-    User user(const std::string& name, Role role = Role::user) {
-        return *register_user(*database, signer,
-                              {.issuer = "demo", .subject = name, .name = name, .role = role});
-    }
-    PaymentRequest to_ben(uint64_t amount, const std::string& key,
-                          Kind kind = Kind::transfer) const {
-        return {.kind = kind,
-                .users = {ben.id},
-                .amount = amount,
-                .note = "Thanks",
-                .idempotency_key = key};
-    }
-    static coin::Log transfer_log(uint64_t block, const Address& from, const Address& to,
-                                  uint64_t amount, const Hash& transaction = {}) {
-        return {.block = block,
-                .transaction = transaction,
-                .topics = {coin::event_topics(true)[0], uint256::from(from).to_be(),
-                           uint256::from(to).to_be()},
-                .data = coin::encode_arguments({uint256(amount)})};
-    }
-    /// Stores one block with one log. Block N has the timestamp 1000 * N.
-    bool index(const coin::Log& log) {
-        return *store_events(*database, {.first = log.block,
-                                         .last = {.block = log.block},
-                                         .logs = {log},
-                                         .times_ms = {{log.block, 1000 * log.block}}});
-    }
-    uint256 indexed_balance(const Address& address) {
-        return **read_indexed_balance(*database, coin, address);
-    }
-    std::vector<PendingPayment> pending() { return pending_payments(*database); }
-    static types::Transaction decoded(const PendingPayment& payment) {
-        return *types::decode_transaction(*from_hex(payment.raw));
-    }
-
-    std::unique_ptr<sql::Database> database = *sql::open_database(":memory:");
-    SystemClock clock;
-    custody::LocalSigner signer{
-        Hash{}, {.chain_id = 1337, .user_daily_limit = 100, .total_daily_limit = 1'000}, clock};
-    Coin coin{.symbol = "SUN", .chain_id = 1337, .first_block = 1};
-    User ann;
-    User ben;
-    User admin;
-};
-
 TEST_F(EngineTest, applies_each_migration_once_and_rejects_unknown_ones) {
     ASSERT_TRUE(prepare_tables(*database));
     EXPECT_EQ(database->run("SELECT name FROM migrations")->size(), migrations().size());
     EXPECT_NE(*read_metadata(*database, SCHEMA_VERSION_KEY), "1") << "older releases accept 1";
     ASSERT_TRUE(database->run("INSERT INTO migrations VALUES ('999-future', 0)"));
-    EXPECT_TRUE(prepare_tables(*database).error().text.contains("newer release"));
+    EXPECT_TRUE(prepare_tables(*database).error().text.english().contains("newer release"));
 }
 
 TEST_F(EngineTest, decides_each_order_of_a_batch_by_itself) {
@@ -195,25 +139,6 @@ TEST_F(EngineTest, stores_a_bonus_with_the_same_work_however_long_the_history_is
         SELECT 0, i, i, 'transfer', 'a', 'a', '1', '', 1 FROM n)"));
     EXPECT_LT(work_for_bonus(2), without_history + 500);
     EXPECT_EQ(database->run("SELECT 1 FROM entries WHERE kind = 'bonus'")->size(), 2u);
-}
-
-TEST_F(EngineTest, pages_and_filters_the_history) {
-    ASSERT_TRUE(index(transfer_log(1, {}, ann.address, 100)));
-    ASSERT_TRUE(index(transfer_log(2, ann.address, ben.address, 30)));
-    ASSERT_TRUE(index(transfer_log(3, ann.address, {}, 5)));
-    const auto types = [&](const HistoryFilter& filter, int64_t limit) {
-        const auto entries = *read_history(*database, ann, filter, limit);
-        std::string out;
-        for (const Entry& entry : entries) {
-            out += entry.type + " ";
-        }
-        return out;
-    };
-    EXPECT_EQ(types({}, 2), "burn transfer ");
-    EXPECT_EQ(types({.before = "2.0"}, 2), "mint ");
-    EXPECT_EQ(types({.from_ms = 2'000, .to_ms = 3'000}, 9), "transfer ");
-    EXPECT_EQ(types({.from_ms = 1'001, .to_ms = 9'000}, 9), "burn transfer ");
-    EXPECT_EQ(types({.from_ms = 9'000}, 9), "");
 }
 
 TEST_F(EngineTest, moves_the_coins_of_a_lost_identity_to_its_user) {

@@ -35,13 +35,6 @@ constexpr std::string_view SELECT_ENTRIES = R"(
     LEFT JOIN reversals v ON v.tx = e.tx
     ORDER BY e.block DESC, e.position DESC)";
 
-/// Selects a row if the transaction in the placeholder is a bonus of a hidden post.
-constexpr std::string_view SELECT_HIDDEN = R"(
-    SELECT 1 FROM post_moderation m WHERE m.outcome = 'hidden' AND m.post = coalesce(
-        (SELECT CASE WHEN l.emoji = '' THEN l.post END
-         FROM payments p JOIN post_payments l ON l.payment = p.id WHERE p.tx = {0}),
-        substr({0}, 3, 32)))";
-
 /// Selects the block of an address's 1,000th entry of a type, counted backward from a block.
 constexpr std::string_view SELECT_THOUSANDTH = R"(
     SELECT block FROM entries WHERE {} = $1 AND {} = $2 AND block <= $3
@@ -65,8 +58,7 @@ Outcome<Cursor> read_cursor(const std::string& cursor) {
     const bool read = point != std::string::npos &&
                       std::from_chars(cursor.data(), middle, out.block).ptr == middle &&
                       std::from_chars(middle + 1, end, out.position).ptr == end;
-    return read ? Outcome<Cursor>(out)
-                : fail(INVALID_REQUEST, msg::history_cursor_invalid());
+    return read ? Outcome<Cursor>(out) : fail(INVALID_REQUEST, msg::history_cursor_invalid());
 }
 
 /// Returns the first block with an entry at or after this time, or INT64_MAX if there is none.
@@ -86,25 +78,30 @@ Entry entry_of(const sql::Row& row, const std::string& own_address) {
     };
     const bool burn = row.text("receiver") == NOBODY;
     const bool is_post = row.text("kind") == "bonus" && row.text("category") != REACTION_CATEGORY;
-    return {.cursor = fmt::format("{}.{}", row.number("block"), row.number("position")),
-            .kind = row.text("kind"),
-            .type = burn                    ? "burn"
-                    : row.text("sender") == NOBODY ? "mint"
-                                            : row.text("kind"),
-            .payment_id = row.text("payment"),
-            .transaction = row.text("tx"),
-            .from = {.id = row.text("from_id"), .address = row.text("sender"), .picture = row.text("from_picture")},
-            .to = {.id = row.text("to_id"), .address = row.text("receiver"), .picture = row.text("to_picture")},
-            .sender = name_of("from"),
-            .receiver = burn ? "Treasury" : name_of("to"),
-            .outgoing = row.text("sender") == own_address,
-            .amount = row.amount("amount"),
-            .category = row.text("category"),
-            .note = row.text("note"),
-            .at_ms = row.natural("at_ms"),
-            .post = is_post && row.text("post").empty() ? post_id_of(row.text("tx")) : row.text("post"),
-            .hidden = is_post && row.text("outcome") == "hidden",
-            .reversed = row.text("state") == "done"};
+    return {
+        .cursor = fmt::format("{}.{}", row.number("block"), row.number("position")),
+        .kind = row.text("kind"),
+        .type = burn                           ? "burn"
+                : row.text("sender") == NOBODY ? "mint"
+                                               : row.text("kind"),
+        .payment_id = row.text("payment"),
+        .transaction = row.text("tx"),
+        .from = {.id = row.text("from_id"),
+                 .address = row.text("sender"),
+                 .picture = row.text("from_picture")},
+        .to = {.id = row.text("to_id"),
+               .address = row.text("receiver"),
+               .picture = row.text("to_picture")},
+        .sender = name_of("from"),
+        .receiver = burn ? "Treasury" : name_of("to"),
+        .outgoing = row.text("sender") == own_address,
+        .amount = row.amount("amount"),
+        .category = row.text("category"),
+        .note = row.text("note"),
+        .at_ms = row.natural("at_ms"),
+        .post = is_post && row.text("post").empty() ? post_id_of(row.text("tx")) : row.text("post"),
+        .hidden = is_post && row.text("outcome") == "hidden",
+        .reversed = row.text("state") == "done"};
 }
 
 /// Returns the values $1 to $6 of SELECT_PAGE.
@@ -213,8 +210,9 @@ Outcome<std::vector<Entry>> read_history(sql::Database& database, const User& ca
         TRY(auto rows, select_history(database, filter.type, values));
         std::ranges::move(rows, std::back_inserter(all));
     }
-    std::ranges::sort(all, std::greater{},
-                      [](const sql::Row& row) { return std::pair(row.number("block"), row.number("position")); });
+    std::ranges::sort(all, std::greater{}, [](const sql::Row& row) {
+        return std::pair(row.number("block"), row.number("position"));
+    });
     all.erase(all.begin() + std::min(std::ssize(all), limit), all.end());
     return entries_of(all, address);
 }
@@ -229,21 +227,6 @@ Outcome<std::vector<Entry>> read_feed(sql::Database& database, const HistoryFilt
     TRY(auto values, page_values(database, filter, limit));
     TRY(const auto rows, database.run(STATEMENT, std::move(values)));
     return entries_of(rows, {});
-}
-
-std::string post_id_of(std::string_view transaction) {
-    return std::string(transaction.substr(std::min<size_t>(transaction.size(), 2), 32));
-}
-
-Outcome<bool> is_message_hidden(sql::Database& database, const std::string& transaction) {
-    static const std::string STATEMENT = fmt::format(SELECT_HIDDEN, "$1");
-    TRY(const auto rows, database.run(STATEMENT, {transaction}));
-    return !rows.empty();
-}
-
-std::string colleague_name(const User& user) {
-    return user.email_trusted || user.name != user.email ? user.name
-                                                         : user.name.substr(0, user.name.find('@'));
 }
 
 }  // namespace otento::payments

@@ -2,22 +2,14 @@
 #pragma once
 
 #include <common/base/uint256.hpp>
+#include <wallet/payments/entries.hpp>
+#include <wallet/payments/hidden_posts.hpp>
 #include <wallet/payments/users.hpp>
 
 #include <string>
 #include <vector>
 
 namespace otento::payments {
-
-/// The types of entries, numbered as in the indexes of the table `entries`. `bonus_mint` is the
-/// mint that funds a bonus, which the history leaves out.
-enum class EntryType { transfer = 0, bonus = 1, mint = 2, burn = 3, bonus_mint = 4 };
-/// The SQL expression for the EntryType of a row of `entries`. The indexes by sender and by
-/// receiver have it as their second column, followed by the block and the position.
-inline constexpr std::string_view ENTRY_TYPE = R"((
-    CASE WHEN kind = 'bonus' THEN 1 WHEN kind = 'made' THEN 4
-         WHEN receiver = '0x0000000000000000000000000000000000000000' THEN 3
-         WHEN sender = '0x0000000000000000000000000000000000000000' THEN 2 ELSE 0 END))";
 
 /// The sender or the recipient of an entry.
 struct Party {
@@ -74,13 +66,5 @@ struct HistoryFilter {
 /// posts. Ignores the filter's type and counterparts.
 [[nodiscard]] Outcome<std::vector<Entry>> read_feed(sql::Database& database,
                                                     const HistoryFilter& filter, int64_t limit);
-
-/// Returns the ID of the post whose first bonus has this transaction hash.
-[[nodiscard]] std::string post_id_of(std::string_view transaction);
-/// Returns true if the transaction is a bonus whose post an administrator has hidden.
-[[nodiscard]] Outcome<bool> is_message_hidden(sql::Database& database,
-                                              const std::string& transaction);
-/// Returns a user's name for colleagues. A name that is an unverified address loses its domain.
-[[nodiscard]] std::string colleague_name(const User& user);
 
 }  // namespace otento::payments

@@ -10,8 +10,7 @@ namespace otento::payments {
 inline constexpr size_t IDEMPOTENCY_KEY_BYTES_MAX = 100;
 
 [[nodiscard]] inline Error idempotency_key_error() {
-    return {IDEMPOTENCY_KEY_REQUIRED,
-            msg::idempotency_key_required()};
+    return {IDEMPOTENCY_KEY_REQUIRED, msg::idempotency_key_required()};
 }
 
 /// Fails with IDEMPOTENCY_KEY_REQUIRED unless the key has 1 to 100 bytes.

@@ -58,8 +58,8 @@ Outcome<std::optional<Image>> find_image(sql::Database& database, const std::str
     if (rows.empty()) {
         return std::optional<Image>{};
     }
-    return std::optional(
-        Image{.media_type = rows[0].text("media_type"), .content = decode_image(rows[0].text("content"))});
+    return std::optional(Image{.media_type = rows[0].text("media_type"),
+                               .content = decode_image(rows[0].text("content"))});
 }
 
 std::string image_url(const std::string& hash) {

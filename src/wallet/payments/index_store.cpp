@@ -80,9 +80,7 @@ Outcome<void> apply_changes(sql::Database& database, const BalanceChanges& chang
         database.run_each("SELECT amount FROM balances WHERE address = $1", rows));
     size_t i = 0;
     for (const auto& [address, change] : changes) {
-        const uint256 amount =
-            change + (stored[i].empty() ? uint256{}
-                                        : stored[i][0].amount());
+        const uint256 amount = change + (stored[i].empty() ? uint256{} : stored[i][0].amount());
         const bool holds_coins = !amount.is_zero() && address != ZERO_ADDRESS;
         rows[i].emplace_back(amount.to_decimal());
         rows[i++].emplace_back(int64_t{holds_coins ? 1 : 0});
@@ -166,9 +164,8 @@ Outcome<std::optional<Checkpoint>> find_checkpoint(sql::Database& database, uint
             "SELECT block, hash FROM checkpoints WHERE block <= $1 ORDER BY block DESC LIMIT 1",
             {static_cast<int64_t>(block)}));
     return rows.empty() ? std::nullopt
-                        : std::optional(Checkpoint{
-                              .block = rows[0].natural("block"),
-                              .hash = rows[0].hash("hash")});
+                        : std::optional(Checkpoint{.block = rows[0].natural("block"),
+                                                   .hash = rows[0].hash("hash")});
 }
 
 Outcome<void> store_checkpoint(sql::Database& database, const Checkpoint& checkpoint) {

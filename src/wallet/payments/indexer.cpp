@@ -111,7 +111,7 @@ Outcome<LedgerChanges> Indexer::step() {
         outbox_.notify_sender({.scan = !batches_.empty()});
         batches_.clear();
     }
-    status_.problem = changes ? "" : changes.error().text;
+    status_.problem = changes ? Message() : changes.error().text;
     status_.hanging = !changes && !node_.responding() && now_ms() > began_ms + HANGING_MS;
     outbox_.index_status.with([&](IndexStatus& shared) { shared = status_; });
     if (status_.verified && !was_verified) {
@@ -248,7 +248,8 @@ Outcome<void> Indexer::rewind(uint64_t lost, LedgerChanges& changes) {
             low = middle + 1;
             continue;
         }
-        TRY(const auto header, with_code(CHAIN_UNAVAILABLE, node_.headers({&checkpoint->block, 1})));
+        TRY(const auto header,
+            with_code(CHAIN_UNAVAILABLE, node_.headers({&checkpoint->block, 1})));
         if (header[0] && header[0]->hash == checkpoint->hash) {
             first_lost = checkpoint->block + 1;
             low = middle + 1;
@@ -289,7 +290,8 @@ Outcome<std::optional<EventRange>> Indexer::read_range(uint64_t first) {
         page = node_.logs(query);
     }
     if (!page) {
-        return fail(CHAIN_UNAVAILABLE, msg::events_unreadable({.block = first, .cause = page.error()}));
+        return fail(CHAIN_UNAVAILABLE,
+                    msg::events_unreadable({.block = first, .cause = page.error()}));
     }
     if (!page->headers[0]) {
         return std::optional<EventRange>{};

@@ -1,5 +1,5 @@
-// Links identities to accounts and applies their claims. Implements the login functions of
-// users.hpp.
+#include <wallet/payments/logins.hpp>
+
 #include <wallet/payments/users.hpp>
 
 #include <common/base/ascii.hpp>
@@ -7,6 +7,7 @@
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/merges.hpp>
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/provisioning.hpp>
 #include <wallet/payments/recovery.hpp>
 #include <wallet/payments/role_rules.hpp>
 #include <wallet/payments/user_changes.hpp>
@@ -32,20 +33,6 @@ constexpr int64_t CONFIRMATION_PRECISION_MS = 3'600'000;
 
 constexpr std::string_view CLAIM_ACCOUNT = R"(
     UPDATE people SET issuer = $2, subject = $3, rehired = 0 WHERE id = $1)";
-
-constexpr std::string_view SELECT_PROVEN_REHIRE = R"(
-    SELECT 1 FROM people WHERE id = $1 AND rehired = 1 AND email_unconfirmed = 0)";
-
-constexpr std::string_view SELECT_SCIM_HISTORY = R"(
-    SELECT 1 FROM scim_users WHERE person = $1
-    UNION ALL
-    SELECT 1 FROM scim_deleted_users WHERE person = $1)";
-
-/// Finds the account $1 if SCIM provisions it, unless its employee number differs from that of $2.
-constexpr std::string_view SELECT_PROVISIONED_PEER = R"(
-    SELECT 1 FROM people a, people b
-    WHERE a.id = $1 AND b.id = $2 AND EXISTS (SELECT 1 FROM scim_users WHERE person = $1)
-      AND (a.employee_number = b.employee_number OR '' IN (a.employee_number, b.employee_number)))";
 
 /// The account to which an identity leads, and the role that the identity's groups last gave.
 struct Login {
@@ -96,11 +83,8 @@ Login apply_claims(Login login, const UserProfile& profile) {
         user.email = profile.email;
         user.email_trusted = has_trusted_email(profile);
     }
-    if (!profile.name.empty() && user.named_by_hr) {
-        user.login_name =
-            profile.name == user.name || profile.name.contains('@') ? "" : profile.name;
-    } else if (!profile.name.empty()) {
-        user.name = profile.name;
+    if (!profile.name.empty()) {
+        user.take_login_name(profile.name);
     } else if (is_named_by_email && user.email_trusted) {
         user.name = user.email;
     }
@@ -120,13 +104,14 @@ bool have_same_details(const User& a, const User& b) {
            a.email_trusted == b.email_trusted;
 }
 
-Outcome<void> store_login_role(sql::Database& database, const User& user, std::string_view cause) {
+Outcome<void> store_login_role(sql::Database& database, const User& user, const Message& cause) {
     TRY_VOID(database.run(
         "UPDATE people SET role = $2, role_source = $3, role_confirmed_ms = $4 WHERE id = $1",
         {user.id, std::string(to_string(user.role)), std::string(to_string(user.role_source)),
          static_cast<int64_t>(now_ms())}));
     return record_audit_event(
-        database, user, msg::received_role({.role = to_string(user.role), .source = cause}));
+        database, user,
+        msg::received_role({.role = label("role", to_string(user.role)), .source = cause}));
 }
 
 Outcome<User> store_claims(sql::Database& database, const Login& before,
@@ -180,12 +165,12 @@ Outcome<std::optional<Candidate>> find_candidate(sql::Database& database,
         if (holder.state != EmailState::current || holder.user.active != holders[0].user.active) {
             break;
         }
-        TRY(const auto rehired, database.run(SELECT_PROVEN_REHIRE, {holder.user.id}));
+        TRY(const Employment employment, read_employment(database, holder.user.id));
         TRY(Evidence evidence,
             with_account_use(database, holder.user,
                              {.same_address = true, .owner_left = !holder.user.active}));
         evidence.identity = evidence.has_login ? Comparison::different : Comparison::unknown;
-        if (!rehired.empty()) {
+        if (employment.rehire == Rehire::proven && !employment.email_unconfirmed) {
             evidence.employee_number = Comparison::same;  // SCIM has compared it.
         }
         const Match match = match_person(evidence);
@@ -207,8 +192,8 @@ Outcome<void> check_not_provisioned(sql::Database& database, const std::string& 
     if (holders.empty() || holders[0].state != EmailState::current || holders[0].user.active) {
         return {};
     }
-    TRY(const auto provisioned, database.run(SELECT_SCIM_HISTORY, {holders[0].user.id}));
-    if (!provisioned.empty()) {
+    TRY(const Provisioning directory, read_provisioning(database, holders[0].user.id));
+    if (directory.had_record) {
         return fail(ACCOUNT_DISABLED, msg::account_disabled());
     }
     return {};
@@ -230,8 +215,8 @@ Outcome<void> confirm_login(sql::Database& database, const User& user, const Use
 Outcome<void> check_address_is_usable(sql::Database& database, const UserProfile& profile,
                                       const std::optional<Candidate>& candidate) {
     if (profile.email.empty()) {
-        TRY(const auto scim, database.run("SELECT 1 FROM scim_tokens"));
-        if (!scim.empty()) {
+        TRY(const Provisioning directory, read_provisioning(database, ""));
+        if (directory.is_enabled) {
             return fail(EMAIL_NOT_VERIFIED, msg::login_without_email());
         }
     }
@@ -251,9 +236,8 @@ Outcome<void> report_login_conflict(sql::Database& database, User& added, const 
     if (!earlier.active) {
         return report_conflict(database, earlier, added);
     }
-    TRY(const auto provisioned,
-        database.run("SELECT 1 FROM scim_users WHERE person = $1", {earlier.id}));
-    if (!provisioned.empty() && !is_first_admin) {
+    TRY(const Provisioning directory, read_provisioning(database, earlier.id));
+    if (directory.has_record && !is_first_admin) {
         // SCIM could not disable the new account when its owner leaves.
         added.active = false;
         TRY_VOID(database.run("UPDATE people SET active = 0 WHERE id = $1", {added.id}));
@@ -313,17 +297,18 @@ Outcome<bool> resolve_conflict(sql::Database& database, const User& earlier,
         return false;
     }
     const User* const added = &candidate->user;
-    TRY(const auto provisioned, database.run(SELECT_PROVISIONED_PEER, {added->id, earlier.id}));
+    TRY(const Provisioning directory, read_provisioning(database, added->id));
+    TRY(const Employment now, read_employment(database, added->id));
+    TRY(const Employment before, read_employment(database, earlier.id));
     TRY(const bool has_coins, has_received_coins(database, *added));
-    if (provisioned.empty() || has_coins || added->role != Role::user ||
-        search_form(added->name) != search_form(earlier.name)) {
+    if (!directory.has_record ||
+        compare_known(now.number, before.number) == Comparison::different || has_coins ||
+        added->role != Role::user || search_form(added->name) != search_form(earlier.name)) {
         TRY_VOID(report_conflict(database, earlier, *added));
         return false;
     }
     TRY_VOID(apply_merge(database, {earlier, *added}));
-    TRY_VOID(record_audit_event(
-        database, *added,
-        msg::login_merged_account({.id = earlier.id})));
+    TRY_VOID(record_audit_event(database, *added, msg::login_merged_account({.id = earlier.id})));
     return true;
 }
 
@@ -458,8 +443,11 @@ Outcome<void> end_unconfirmed_roles(sql::Database& database, const LoginPolicy& 
         "p.role_confirmed_ms < $1");
     const auto since_ms =
         static_cast<int64_t>(at_ms - std::min(at_ms, policy.group_role_days * DAY_MS));
+    if (policy.group_role_days == 0) {
+        return {};
+    }
     TRY(const auto due, database.run(QUERY, {since_ms}));
-    if (policy.group_role_days == 0 || due.empty()) {
+    if (due.empty()) {
         return {};
     }
     return sql::transact(database, [&]() -> Outcome<void> {

@@ -23,10 +23,8 @@ constexpr std::string_view MERGE_STATEMENTS[] = {
     "UPDATE people SET merged_into = $2, active = 0, role = 'user', role_source = 'wallet', "
     "group_role = 'user' WHERE "
     "id = $1",
-    "UPDATE scim_users SET person = $2 WHERE person = $1",
     R"(UPDATE people SET employee_number = (SELECT employee_number FROM people WHERE id = $1)
        WHERE id = $2 AND employee_number = '')",
-    "UPDATE chats SET person = $2 WHERE person = $1",
     R"(INSERT INTO user_emails(email, person, state)
        SELECT email, CAST($2 AS TEXT), 'former' FROM user_emails WHERE person = $1 AND state <> 'unverified'
        ON CONFLICT (email, person) DO UPDATE SET state = 'former'
@@ -62,17 +60,19 @@ Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, 
     }
     TRY(const uint256 balance, balance_of(duplicate.address));
     // Wallet instances that sweep concurrently choose the same key, so only one of them pays.
-    PaymentRequest request{.users = {duplicate.merged_into},
-                           .amount = balance,
-                           .note = "Balance of a merged account",
-                           .idempotency_key = fmt::format("merge sweep {}", counts[0].number("payments"))};
+    PaymentRequest request{
+        .users = {duplicate.merged_into},
+        .amount = balance,
+        .note = "Balance of a merged account",
+        .idempotency_key = fmt::format("merge sweep {}", counts[0].number("payments"))};
     for (int halvings = 0; !request.amount.is_zero(); ++halvings) {
         const auto payment = create_payment(database, signer, coin, duplicate, request, balance);
         if (payment || payment.error().code == IDEMPOTENCY_KEY_REUSED) {
             break;
         }
         if (payment.error().code != SIGNING_POLICY_VIOLATION || halvings == SWEEP_HALVINGS_MAX) {
-            return fail(payment.error().code, msg::sweep_failed({.cause = payment.error().text, .id = duplicate.id}));
+            return fail(payment.error().code,
+                        msg::sweep_failed({.cause = payment.error().text, .id = duplicate.id}));
         }
         request.amount = request.amount / uint256(2);
     }
@@ -82,7 +82,7 @@ Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, 
 }  // namespace
 
 Outcome<void> check_merge(const Merge& merge) {
-    const auto reject = [](const char* reason) {
+    const auto reject = [](const Message& reason) {
         return fail(MERGE_NOT_ALLOWED, msg::merge_not_allowed({.cause = reason}));
     };
     if (merge.duplicate.id == merge.kept.id) {
@@ -123,6 +123,7 @@ Outcome<void> apply_merge(sql::Database& database, const Merge& merge) {
     for (const std::string_view statement : DUPLICATE_CLEANUP) {
         TRY_VOID(database.run(statement, {merge.duplicate.id}));
     }
+    TRY_VOID(on_users_merged.run(database, merge));
     TRY_VOID(remove_search_terms(database, merge.duplicate));
     User kept = merge.kept;
     if (merge.duplicate.email_trusted && !kept.email_trusted) {
@@ -130,10 +131,7 @@ Outcome<void> apply_merge(sql::Database& database, const Merge& merge) {
         kept.email_trusted = true;
     }
     if (merge.duplicate.named_by_hr && !kept.named_by_hr) {
-        kept.login_name =
-            kept.name.contains('@') || kept.name == merge.duplicate.name ? "" : kept.name;
-        kept.name = merge.duplicate.name;
-        kept.named_by_hr = true;
+        kept.take_hr_name(merge.duplicate.name);
     }
     kept.department = kept.department.empty() ? merge.duplicate.department : kept.department;
     kept.reading = kept.reading.empty() ? merge.duplicate.reading : kept.reading;

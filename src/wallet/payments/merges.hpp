@@ -16,6 +16,8 @@ struct Merge {
     User kept{};
 };
 
+inline Hook<const Merge&> on_users_merged;
+
 /// Fails with MERGE_NOT_ALLOWED if the accounts cannot be merged.
 [[nodiscard]] Outcome<void> check_merge(const Merge& merge);
 /// Returns true if the accounts demonstrably belong to one person: both have the same trusted

@@ -33,9 +33,9 @@ struct IndexStatus {
     bool recovering = true;
     /// True if the latest request to the nodes failed only after a long wait.
     bool hanging = false;
-    uint64_t indexed = 0;   ///< The last block whose events are in the database.
-    uint64_t head = 0;      ///< The ledger's latest block when it was last read.
-    std::string problem{};  ///< Why the latest attempt to read the ledger failed, or empty.
+    uint64_t indexed = 0;  ///< The last block whose events are in the database.
+    uint64_t head = 0;     ///< The ledger's latest block when it was last read.
+    Message problem{};     ///< Why the latest attempt to read the ledger failed, or empty.
 
     [[nodiscard]] uint64_t blocks_behind() const noexcept {
         return head > indexed ? head - indexed : 0;

@@ -6,6 +6,7 @@
 #include <common/crypto/keccak.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/contract_calls.hpp>
+#include <wallet/payments/entries.hpp>
 #include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
 #include <wallet/payments/user_text.hpp>
@@ -35,6 +36,12 @@ constexpr std::string_view INSERT_PAYMENT = R"(
 constexpr std::string_view SELECT_FUNDS = R"(
     SELECT kind, amount FROM payments WHERE state = 'sending' AND signer = $1
     UNION ALL SELECT 'balance', amount FROM balances WHERE address = $2)";
+
+/// Selects the bonuses that a giver's allowance at a block does not reflect. One statement reads
+/// both, because the indexer confirms a payment and adds its entry at once.
+constexpr std::string_view SELECT_GIVEN = R"(
+    SELECT amount FROM payments WHERE state = 'sending' AND signer = $1 AND kind = 'bonus'
+    UNION ALL SELECT amount FROM entries WHERE sender = $2 AND {} = {} AND block > $3)";
 
 bool requires_admin(Kind kind) {
     return kind != Kind::transfer && kind != Kind::bonus;
@@ -71,7 +78,7 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
     if (moves_coins && request.amount.is_zero()) {
         return fail(INVALID_AMOUNT, msg::amount_zero());
     }
-    if (request.kind == Kind::bonus && request.note.empty()) {
+    if (request.kind == Kind::bonus && trim_spaces(request.note).empty()) {
         return fail(INVALID_REQUEST, msg::bonus_needs_message());
     }
     return {};
@@ -89,11 +96,13 @@ struct Draft {
     const PaymentOrder* order = nullptr;
     std::string owner{};  ///< The ID of the account whose key signs.
     std::string hash{};   ///< The request hash.
+    /// The first of the drafts that succeed or fail together with this one.
+    size_t group = 0;
     /// Not empty if another administrator used the shared idempotency key for another request.
     std::string salt{};
     ContractCall call{};
-    /// True if the draft must be signed without other drafts of its owner, because the signer has
-    /// rejected them together.
+    /// True if the draft's group must be signed without other drafts of its owner, because the
+    /// signer has rejected them together.
     bool alone = false;
     std::optional<Outcome<CreatedPayment>> result{};
 
@@ -108,6 +117,7 @@ struct Outstanding {
     uint256 transferred{};
     uint256
         indexed_balance{};  ///< The balance in the index, from which `transferred` is still due.
+    std::optional<uint256> allowance{};  ///< What is left of the bonus allowance, if that is known.
 };
 
 /// Adds up the rows of SELECT_FUNDS.
@@ -167,9 +177,18 @@ class PaymentBatch {
 
   private:
     Outcome<void> drop_finished(Drafts& drafts) const {
+        std::map<size_t, Error> rejected;
         for (const Draft* draft : drafts) {
-            if (all_or_nothing_ && draft->result && !*draft->result) {
-                return Err(draft->result->error());
+            if (draft->result && !*draft->result) {
+                if (all_or_nothing_) {
+                    return Err(draft->result->error());
+                }
+                rejected.emplace(draft->group, draft->result->error());
+            }
+        }
+        for (Draft* draft : drafts) {
+            if (const auto error = rejected.find(draft->group); error != rejected.end()) {
+                draft->result = Err(error->second);
             }
         }
         std::erase_if(drafts, [](const Draft* draft) { return draft->result.has_value(); });
@@ -192,7 +211,9 @@ class PaymentBatch {
 
     /// Reads all that a round needs in one round trip, and finishes the drafts that are repeats.
     Outcome<void> look_up(const Drafts& drafts) {
-        enum : size_t { own, shared, recipients, funds, lost };
+        enum : size_t { own, shared, recipients, funds, lost, given };
+        static const std::string GIVEN =
+            fmt::format(SELECT_GIVEN, ENTRY_TYPE, static_cast<int>(EntryType::bonus));
         static const std::string OWN = std::string(SELECT_PAYMENT) + "person = $1 AND once = $2";
         static const std::string SHARED =
             std::string(SELECT_PAYMENT) + "signer = 'office' AND once = $1";
@@ -201,7 +222,9 @@ class PaymentBatch {
             {SHARED},
             {"SELECT address, active FROM people WHERE id = $1"},
             {SELECT_FUNDS},
-            {"SELECT 1 FROM lost_transactions WHERE sender = $1 LIMIT 1"}};
+            {"SELECT 1 FROM lost_transactions WHERE sender = $1 LIMIT 1"},
+            {GIVEN}};
+        std::map<std::string_view, LedgerAllowance> allowances;
         recipients_.clear();
         outstanding_.clear();
         for (const Draft* draft : drafts) {
@@ -216,6 +239,9 @@ class PaymentBatch {
             if (!requires_admin(request.kind)) {
                 outstanding_.try_emplace(draft->owner);
             }
+            if (draft->order->allowance) {
+                allowances.emplace(draft->owner, *draft->order->allowance);
+            }
         }
         for (const auto& [id, recipient] : recipients_) {
             queries[recipients].executions.push_back({std::string(id)});
@@ -225,19 +251,29 @@ class PaymentBatch {
             if (outstanding_.contains(id)) {
                 queries[funds].executions.push_back({id, to_hex0x(account.address)});
             }
+            if (const auto known = allowances.find(id); known != allowances.end()) {
+                queries[given].executions.push_back(
+                    {id, to_hex0x(account.address), static_cast<int64_t>(known->second.block)});
+            }
         }
         TRY(const auto found, database_.run_together(std::move(queries)));
         finish_repeats(drafts, found[own], found[shared]);
         auto rows = found[recipients].begin();
         for (auto& [id, recipient] : recipients_) {
             for (const sql::Row& row : *rows++) {
-                recipient = {.address = row.address("address"),
-                             .active = row.flag("active")};
+                recipient = {.address = row.address("address"), .active = row.flag("active")};
             }
         }
         rows = found[funds].begin();
         for (auto& [id, sum] : outstanding_) {
             sum = outstanding_of(*rows++);
+        }
+        rows = found[given].begin();
+        for (const auto& [id, allowance] : allowances) {
+            uint256& left = outstanding_.at(id).allowance.emplace(allowance.amount);
+            for (const sql::Row& row : *rows++) {
+                left = left - std::min(left, row.amount());
+            }
         }
         has_lost_ = !std::ranges::all_of(found[lost], &std::vector<sql::Row>::empty);
         return {};
@@ -269,10 +305,11 @@ class PaymentBatch {
 
     static void postpone_dependent(Drafts& drafts) {
         std::set<std::pair<std::string_view, std::string_view>> keys;
-        std::set<std::string_view> owners;
+        std::map<std::string_view, size_t> first_groups;
         Drafts kept;
         for (Draft* draft : drafts) {
-            const bool first_of_owner = owners.insert(draft->owner).second;
+            const bool first_of_owner =
+                first_groups.emplace(draft->owner, draft->group).first->second == draft->group;
             if (keys.emplace(draft->caller().id, draft->request().idempotency_key).second &&
                 (first_of_owner || !draft->alone)) {
                 kept.push_back(draft);
@@ -294,8 +331,7 @@ class PaymentBatch {
                                                               : id != TREASURY_ID && user &&
                                                                     (user->active || takes_away);
                 if (!user || !is_eligible) {
-                    draft->result =
-                        fail(USER_NOT_FOUND, msg::recipient_not_found());
+                    draft->result = fail(USER_NOT_FOUND, msg::recipient_not_found());
                 } else if (id == draft->owner) {
                     draft->result = fail(SELF_PAYMENT, msg::self_payment());
                 } else {
@@ -341,17 +377,23 @@ class PaymentBatch {
     }
 
     void check_funds(const Drafts& drafts) {
-        for (Draft* draft : drafts) {
-            if (requires_admin(draft->request().kind)) {
+        for (size_t first = 0, end = 0; first < drafts.size(); first = end) {
+            Draft& draft = *drafts[first];
+            while (end < drafts.size() && drafts[end]->group == draft.group) {
+                ++end;
+            }
+            if (requires_admin(draft.request().kind)) {
                 continue;
             }
-            if (auto reserved = reserve(*draft, outstanding_.at(draft->owner)); !reserved) {
-                draft->result = Err(std::move(reserved).error());
+            if (auto reserved = reserve(draft, end - first, outstanding_.at(draft.owner));
+                !reserved) {
+                draft.result = Err(std::move(reserved).error());
             }
         }
     }
 
-    Outcome<void> reserve(const Draft& draft, Outstanding& sum) const {
+    /// Reserves the funds for a group of `count` payments like `draft`. Only bonuses form groups.
+    Outcome<void> reserve(const Draft& draft, size_t count, Outstanding& sum) const {
         if (draft.order->unavailable) {
             return Err(*draft.order->unavailable);
         }
@@ -368,11 +410,22 @@ class PaymentBatch {
         }
         if (is_transfer) {
             if (draft.request().amount > available) {
-                return fail(INSUFFICIENT_FUNDS, msg::insufficient_funds({.amount = money::format_amount(available, coin_.decimals), .symbol = coin_.symbol}));
+                return fail(INSUFFICIENT_FUNDS,
+                            msg::insufficient_funds(
+                                {.amount = money::format_amount(available, coin_.decimals),
+                                 .symbol = coin_.symbol}));
             }
             sum.transferred = sum.transferred + draft.request().amount;
+        } else if (sum.allowance) {
+            if (draft.request().amount > *sum.allowance / uint256(count)) {
+                return fail(ALLOWANCE_EXCEEDED,
+                            msg::allowance_too_small(
+                                {.amount = money::format_amount(*sum.allowance, coin_.decimals),
+                                 .symbol = coin_.symbol}));
+            }
+            sum.allowance = *sum.allowance - draft.request().amount * uint256(count);
         }
-        ++sum.count;
+        sum.count += count;
         return {};
     }
 
@@ -381,6 +434,7 @@ class PaymentBatch {
             return {};
         }
         std::map<std::string, int64_t> counts;
+        std::map<std::string_view, std::set<size_t>> groups;
         std::vector<custody::SignRequest> requests;
         for (const Draft* draft : drafts) {
             const SigningAccount& account = accounts_[draft->owner];
@@ -398,6 +452,9 @@ class PaymentBatch {
                 errors.try_emplace(drafts[i]->owner, raws[i].error());
             }
         }
+        for (size_t i = 0; i < drafts.size() && !errors.empty(); ++i) {
+            groups[drafts[i]->owner].insert(drafts[i]->group);
+        }
         sql::Executions rows;
         for (size_t i = 0; i < drafts.size(); ++i) {
             Draft& draft = *drafts[i];
@@ -407,10 +464,13 @@ class PaymentBatch {
                 rows.push_back(row_of(draft, created.payment,
                                       static_cast<int64_t>(requests[i].nonce), created.raw));
                 draft.result = std::move(created);
-            } else if (error->second.forbidden && counts[draft.owner] > 1 && !all_or_nothing_) {
+            } else if (error->second.forbidden && groups[draft.owner].size() > 1 &&
+                       !all_or_nothing_) {
                 draft.alone = true;
             } else {
-                draft.result = fail(error->second.forbidden ? SIGNING_POLICY_VIOLATION : SIGNER_UNAVAILABLE, error->second.text);
+                draft.result =
+                    fail(error->second.forbidden ? SIGNING_POLICY_VIOLATION : SIGNER_UNAVAILABLE,
+                         error->second.text);
             }
         }
         sql::Executions nonces;
@@ -478,12 +538,12 @@ Outcome<std::vector<Outcome<CreatedPayment>>> create_batch(sql::Database& databa
     for (const PaymentOrder& order : orders) {
         Draft draft{.order = &order,
                     .owner = signer_of(*order.caller, *order.request),
-                    .hash = request_hash(*order.request)};
+                    .hash = request_hash(*order.request),
+                    .group = order.joins_previous ? drafts.back().group : drafts.size()};
         if (auto valid = validate_request(*order.caller, *order.request); !valid) {
             draft.result = Err(std::move(valid).error());
         } else if (database.dialect() == sql::Dialect::postgres && !is_storable(*order.request)) {
-            draft.result =
-                fail(INVALID_REQUEST, msg::request_not_utf8());
+            draft.result = fail(INVALID_REQUEST, msg::request_not_utf8());
         }
         drafts.push_back(std::move(draft));
     }

@@ -35,7 +35,7 @@ Payment payment_of(const sql::Row& row) {
             .category = row.text("category"),
             .note = row.text("note"),
             .state = state,
-            .failure = row.text("failure"),
+            .failure = row.message("failure"),
             .transaction = row.hash("tx"),
             // A payment that a ledger restore undid keeps its old block for ordering.
             .block = state == Payment::State::sending ? 0 : row.natural("block"),
@@ -64,8 +64,7 @@ bool is_storable_text(std::string_view text) noexcept {
 }
 
 Error idempotency_key_reused() {
-    return {IDEMPOTENCY_KEY_REUSED,
-            msg::idempotency_key_reused()};
+    return {IDEMPOTENCY_KEY_REUSED, msg::idempotency_key_reused()};
 }
 
 Outcome<std::vector<SigningAccount>> lock_accounts(sql::Database& database,
@@ -110,7 +109,7 @@ Outcome<std::optional<Payment>> find_by_idempotency_key(sql::Database& database,
                       "SELECT id FROM payments WHERE signer = 'office' AND once = $1 AND wish = $2",
                       {request.idempotency_key, request_hash(request)}));
     }
-    return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text());
+    return rows.empty() ? std::optional<Payment>{} : find_payment(database, rows[0].text("id"));
 }
 
 Outcome<std::optional<Payment>> find_payment(sql::Database& database, const std::string& id) {
@@ -132,31 +131,51 @@ Outcome<void> record_send_errors(sql::Database& database, sql::Executions errors
 }
 
 Outcome<void> record_send_error(sql::Database& database, const std::string& id,
-                                const std::string& error) {
-    return record_send_errors(database, {{id, error}});
+                                const Message& error) {
+    return record_send_errors(database, {{id, error.stored()}});
 }
 
 Outcome<Backlog> read_backlog(sql::Database& database) {
-    TRY(const auto rows,
-        database.run("SELECT count(*) AS pending, min(created_ms) AS oldest_ms FROM payments WHERE state = 'sending'"));
+    TRY(const auto rows, database.run("SELECT count(*) AS pending, min(created_ms) AS oldest_ms "
+                                      "FROM payments WHERE state = 'sending'"));
     const auto count = rows[0].natural("pending");
     const auto oldest_ms = rows[0].natural("oldest_ms");
     return Backlog{.count = count,
                    .oldest_age_ms = count == 0 ? 0 : std::max(now_ms(), oldest_ms) - oldest_ms};
 }
 
-Outcome<std::string> read_backlog_error(sql::Database& database) {
+Outcome<Message> read_backlog_error(sql::Database& database) {
     TRY(const auto rows, database.run("SELECT failure FROM payments WHERE state = 'sending' AND "
                                       "failure <> '' ORDER BY created_ms LIMIT 1"));
-    return rows.empty() ? std::string() : rows[0].text();
+    return rows.empty() ? Message() : rows[0].message();
 }
 
 Outcome<uint256> parse_coin_amount(const Coin& coin, std::string_view text) {
-    const auto amount = money::parse_amount(text, coin.decimals);
-    if (!amount) {
-        return fail(INVALID_AMOUNT, amount.error());
+    return with_code(INVALID_AMOUNT, money::parse_amount(text, coin.decimals));
+}
+
+std::string with_symbol(const Coin& coin, const uint256& amount) {
+    return money::format_amount(amount, coin.decimals) + " " + coin.symbol;
+}
+
+Outcome<uint256> read_available(sql::Database& database, const User& user,
+                                const std::optional<uint256>& balance) {
+    // One statement reads all, because the indexer confirms a payment and lowers the balance at
+    // once.
+    constexpr std::string_view SELECT = R"(
+        SELECT 'balance' AS kind, amount FROM balances WHERE address = $2
+        UNION ALL SELECT kind, amount FROM payments
+        WHERE state = 'sending' AND signer = $1 AND kind = 'transfer'
+        UNION ALL SELECT kind, amount FROM payments
+        WHERE state = 'sending' AND signer = 'office' AND kind = 'burn' AND receiver = $1)";
+    TRY(const auto rows, database.run(SELECT, {user.id, to_hex0x(user.address)}));
+    uint256 indexed;
+    uint256 pending;
+    for (const sql::Row& row : rows) {
+        uint256& sum = row.text("kind") == "balance" ? indexed : pending;
+        sum = sum + row.amount("amount");
     }
-    return *amount;
+    return balance.value_or(indexed) - std::min(balance.value_or(indexed), pending);
 }
 
 }  // namespace otento::payments

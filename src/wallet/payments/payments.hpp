@@ -60,7 +60,7 @@ struct Payment {
     State state = State::sending;
     /// The reason why the payment failed. For a pending payment, the reason why a node last
     /// rejected its transaction. Empty if neither has happened.
-    std::string failure{};
+    Message failure{};
     Hash transaction{};
     /// The number of the block that includes the payment's transaction, or 0 if it is not in a
     /// block yet.
@@ -73,6 +73,9 @@ struct Payment {
 /// Parses an amount that a user typed. Fails with INVALID_AMOUNT.
 [[nodiscard]] Outcome<uint256> parse_coin_amount(const Coin& coin, std::string_view text);
 
+/// Returns an amount with the coin's symbol, such as "12.50 SUN".
+[[nodiscard]] std::string with_symbol(const Coin& coin, const uint256& amount);
+
 /// Validates, signs and stores a payment in one database transaction. If the idempotency key was
 /// already used for the same request, returns the existing payment instead.
 /// @param balance  The caller's current balance on the chain. Only transfers use it.
@@ -80,6 +83,12 @@ struct Payment {
                                               const Coin& coin, const User& caller,
                                               const PaymentRequest& request,
                                               const uint256& balance);
+/// A giver's bonus allowance as the contract had it at a block.
+struct LedgerAllowance {
+    uint256 amount{};
+    uint64_t block = 0;
+};
+
 /// A request together with its caller, as one item of a batch.
 struct PaymentOrder {
     const User* caller = nullptr;
@@ -91,6 +100,11 @@ struct PaymentOrder {
     std::optional<Error> unavailable{};
     /// True if the ledger may have payments that the database does not know yet.
     bool catching_up = false;
+    /// The caller's allowance, which only bonuses use. Without it, only the contract checks them.
+    std::optional<LedgerAllowance> allowance{};
+    /// True if the order must succeed or fail together with the previous one, which has the same
+    /// caller and kind.
+    bool joins_previous = false;
 };
 /// The payment that an order created or repeated.
 struct CreatedPayment {
@@ -136,12 +150,17 @@ struct Backlog {
 /// Counts the pending payments and measures how long the oldest has waited.
 [[nodiscard]] Outcome<Backlog> read_backlog(sql::Database& database);
 /// Returns the error of the oldest pending payment that has one, or an empty string.
-[[nodiscard]] Outcome<std::string> read_backlog_error(sql::Database& database);
+[[nodiscard]] Outcome<Message> read_backlog_error(sql::Database& database);
 
-/// Records errors of pending payments. Each item holds a payment's ID and its error.
+/// Records errors of pending payments. Each item holds a payment's ID and its stored error.
 [[nodiscard]] Outcome<void> record_send_errors(sql::Database& database, sql::Executions errors);
 /// Records why a node rejected a pending payment. The payment stays pending and is sent again.
 [[nodiscard]] Outcome<void> record_send_error(sql::Database& database, const std::string& id,
-                                              const std::string& error);
+                                              const Message& error);
+
+/// Returns a user's balance, less the account's pending transfers and burns.
+/// @param balance  The balance on the chain. Without it, the one in the index applies.
+[[nodiscard]] Outcome<uint256> read_available(sql::Database& database, const User& user,
+                                              const std::optional<uint256>& balance = {});
 
 }  // namespace otento::payments

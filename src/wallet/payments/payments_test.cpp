@@ -1,12 +1,4 @@
-#include <wallet/payments/admin.hpp>
-#include <wallet/payments/approvals.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/chat_links.hpp>
-#include <wallet/payments/csv_import.hpp>
-#include <wallet/payments/history.hpp>
 #include <wallet/payments/payments.hpp>
-#include <wallet/payments/payroll.hpp>
-#include <wallet/payments/payroll_queue.hpp>
 #include <wallet/payments/rejections.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/sessions.hpp>
@@ -14,6 +6,7 @@
 #include <common/base/hex.hpp>
 #include <ledger/types/transaction.hpp>
 #include <wallet/custody/local_signer.hpp>
+#include <wallet/payments/testing/payments_fixture.hpp>
 #include <wallet/payments/testing/pending_payments.hpp>
 
 #include <gtest/gtest.h>
@@ -22,55 +15,6 @@
 
 namespace otento::payments {
 namespace {
-
-class PaymentsTest : public ::testing::Test {
-  protected:
-    PaymentsTest() {
-        std::string pattern = std::filesystem::temp_directory_path() / "otento-payments-XXXXXX";
-        folder = mkdtemp(pattern.data());
-        database = *sql::open_database(folder + "/wallet.db");
-        EXPECT_TRUE(prepare_tables(*database));
-        coin.contract.bytes.fill(0xc0);
-        EXPECT_TRUE(write_coin(*database, coin));
-        hanako = user("Hanako");
-        taro = user("Taro");
-        EXPECT_TRUE(
-            register_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID}));
-    }
-    ~PaymentsTest() override {
-        database.reset();
-        std::filesystem::remove_all(folder);
-    }
-    User user(const std::string& name, Role role = Role::user) {
-        return *register_user(*database, signer,
-                              {.issuer = "demo", .subject = name, .name = name, .role = role});
-    }
-    Outcome<Payment> pay(const User& from, const User& to, uint64_t amount,
-                         const std::string& idempotency_key, uint64_t balance = 1'000) {
-        return create_payment(
-            *database, signer, coin, from,
-            {.users = {to.id}, .amount = amount, .idempotency_key = idempotency_key}, balance);
-    }
-
-    AdminContext as(const User& admin, const std::string& idempotency_key = "") {
-        return {*database, signer, coin, admin, idempotency_key};
-    }
-    size_t pending_count() { return pending_payments(*database).size(); }
-
-    std::string folder;
-    std::unique_ptr<sql::Database> database;
-    static custody::PolicyOptions policy() {
-        custody::PolicyOptions out{.chain_id = 1337};
-        out.contract.bytes.fill(0xc0);
-        return out;
-    }
-
-    SystemClock clock;
-    custody::LocalSigner signer{Hash{}, policy(), clock};
-    Coin coin{.name = "Sun", .symbol = "SUN", .chain_id = 1337};
-    User hanako;
-    User taro;
-};
 
 TEST_F(PaymentsTest, stores_the_coin) {
     const auto read = read_coin(*database);
@@ -161,37 +105,6 @@ TEST_F(PaymentsTest, finds_only_live_sessions_of_active_users) {
     EXPECT_FALSE(*find_session(*database, token));
 }
 
-TEST_F(PaymentsTest, matches_imported_users_only_by_verified_email) {
-    const auto import = [&](const std::string& email) {
-        return register_user(
-                   *database, signer,
-                   {.issuer = IMPORT_ISSUER, .subject = email, .name = "As listed", .email = email})
-            ->id;
-    };
-    const auto log_in = [&](const std::string& subject, const std::string& email, bool verified) {
-        return register_user(*database, signer,
-                             {.issuer = "provider",
-                              .subject = subject,
-                              .name = "As known",
-                              .email = email,
-                              .email_verified = verified})
-            ->id;
-    };
-    const std::string listed_first = import("jo@example.com");
-    EXPECT_EQ(log_in("jo", "jo@example.com", true), listed_first);
-    EXPECT_EQ(import("jo@example.com"), listed_first);
-    EXPECT_EQ((*find_user(*database, listed_first))->name, "As listed");
-
-    const std::string listed_later = log_in("kim", "kim@example.com", true);
-    EXPECT_EQ(import("kim@example.com"), listed_later);
-
-    const std::string impostor = log_in("x", "lee@example.com", false);
-    EXPECT_NE(import("lee@example.com"), impostor) << "an unverified address proves nothing";
-    log_in("kim", "kim.new@example.com", false);
-    EXPECT_EQ(import("kim@example.com"), listed_later) << "an unverified address replaces none";
-    EXPECT_NE(import("kim.new@example.com"), listed_later) << "the new address is not verified";
-}
-
 TEST_F(PaymentsTest, finds_users_by_part_of_their_name) {
     user("100%");
     EXPECT_EQ(search_users(*database, "AN", false, 10)->size(), 1u);
@@ -261,79 +174,6 @@ TEST_F(PaymentsTest, counts_rejections_under_the_keys_of_release_ec390ea) {
     }
     ASSERT_TRUE(database->run("UPDATE incidents SET what = 'from a newer release'"));
     EXPECT_EQ(list_rejections(*database, 1)->front().description, "from a newer release");
-}
-
-TEST_F(PaymentsTest, mints_above_the_limit_once_after_a_second_approval) {
-    const User aoi = user("Aoi", Role::admin);
-    const User genki = user("Genki", Role::admin);
-    ASSERT_TRUE(set_approval_limit(as(aoi), 10'000));
-    EXPECT_EQ(change_supply(as(aoi, "at"), Kind::mint, taro.id, "100")->payment_ids.size(), 1u);
-    const auto mint = [&] { return *change_supply(as(aoi, "above"), Kind::mint, taro.id, "101"); };
-    const std::string id = mint().proposal_id;
-    ASSERT_FALSE(id.empty());
-    EXPECT_EQ(mint().proposal_id, id);
-    EXPECT_EQ(approve_proposal(as(aoi), id).error().code, SELF_APPROVAL);
-    EXPECT_EQ(pending_count(), 1u);
-
-    const auto approved = approve_proposal(as(genki), id);
-    ASSERT_TRUE(approved) << approved.error().text;
-    EXPECT_EQ(mint().payment_ids, approved->payment_ids);
-    EXPECT_EQ(approve_proposal(as(genki), id).error().code, PROPOSAL_NOT_FOUND);
-    EXPECT_EQ(pending_count(), 2u);
-    EXPECT_TRUE(list_proposals(*database)->empty());
-    EXPECT_EQ(list_audit_events(*database, 10)->front().admin_name, "Genki");
-    EXPECT_EQ(list_audit_events(*database, 10)->front().proposer_name, "Aoi");
-}
-
-TEST_F(PaymentsTest, needs_approval_to_raise_the_limit_but_not_to_lower_it) {
-    const User aoi = user("Aoi", Role::admin);
-    EXPECT_EQ(set_approval_limit(as(aoi), 100)->proposal_id, "");
-    EXPECT_EQ(set_approval_limit(as(aoi), 50)->proposal_id, "");
-    const std::string id = set_approval_limit(as(aoi), 51)->proposal_id;
-    EXPECT_FALSE(*is_within_approval_limit(*database, 51));
-    ASSERT_TRUE(approve_proposal(as(user("Genki", Role::admin)), id));
-    EXPECT_TRUE(*is_within_approval_limit(*database, 51));
-}
-
-TEST_F(PaymentsTest, pays_a_valid_payroll_once) {
-    const User aoi = user("Aoi", Role::admin);
-    const User genki = user("Genki", Role::admin);
-    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim"}).error().code, INVALID_CSV);
-    EXPECT_TRUE(search_users(*database, "jo@x", true, 10)->empty());
-    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim@x"})->created, 2u);
-
-    const std::string csv = "email,amount\njo@x,1\nkim@x,2";
-    EXPECT_EQ(run_payroll(as(aoi), {csv}, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
-    EXPECT_EQ(run_payroll(as(aoi, "may"), {csv + "\nlee@x,3"}, "").error().code, INVALID_CSV);
-    EXPECT_EQ(pending_count(), 0u);
-    EXPECT_FALSE(run_payroll(as(aoi, "may"), {csv}, "")->repeated);
-    EXPECT_TRUE(run_payroll(as(genki, "may"), {csv}, "")->repeated);
-    ASSERT_TRUE(set_approval_limit(as(aoi), 299));
-    ASSERT_TRUE(run_payroll(as(aoi, "june"), {csv}, ""));
-    EXPECT_EQ(list_proposals(*database)->size(), 1u);
-    ASSERT_TRUE(pay_queued_lines(*database, signer, coin));
-    EXPECT_EQ(pending_count(), 2u);
-}
-
-TEST_F(PaymentsTest, links_a_chat_account_only_with_a_valid_code) {
-    EXPECT_FALSE(*link_chat_account(*database, "secret", {"U1", chat_link_code("other", taro)}));
-    EXPECT_FALSE(*find_chat_user(*database, "U1"));
-    EXPECT_TRUE(*link_chat_account(*database, "secret", {"U1", chat_link_code("secret", taro)}));
-    EXPECT_EQ((*find_chat_user(*database, "U1"))->id, taro.id);
-}
-
-TEST_F(PaymentsTest, takes_the_role_from_the_identity_provider) {
-    const UserProfile access_token{.issuer = "provider", .subject = "jo"};
-    EXPECT_EQ(sync_provider_user(*database, signer, access_token).error().code,
-              ACCOUNT_NOT_REGISTERED);
-    const auto jo = sync_provider_user(
-        *database, signer,
-        {.issuer = "provider", .subject = "jo", .name = "Jo", .role = Role::admin});
-    EXPECT_EQ(update_user(*database, jo->id, {.role = Role::user}).error().code,
-              LAST_ADMINISTRATOR);
-    ASSERT_TRUE(sync_provider_user(*database, signer, access_token));
-    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::admin) << "the token has no groups";
-    EXPECT_EQ((*find_user(*database, jo->id))->name, "Jo");
 }
 
 }  // namespace

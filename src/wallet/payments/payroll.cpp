@@ -72,7 +72,7 @@ Outcome<void> store_lines(sql::Database& database, const ParsedUpload& upload) {
     for (const PayrollLine& line : upload.lines) {
         values.insert(values.end(), {upload.batch.upload, static_cast<int64_t>(line.line),
                                      line.user_id, line.email, line.amount.to_decimal(),
-                                     static_cast<int64_t>(line.summed), line.problem});
+                                     static_cast<int64_t>(line.summed), line.problem.stored()});
     }
     return insert_many(database, INSERT_PAYROLL_LINES, 7, std::move(values));
 }
@@ -174,12 +174,15 @@ Error problems_of(std::span<const PayrollLine> lines) {
             problems.push_back({line.line, line.problem});
         }
     }
-    return invalid_file(problems, "no payments were made");
+    return {INVALID_CSV, msg::nothing_paid({.cause = list_problems(problems)})};
 }
 
 Error conflict_with_payment(const Coin& coin, const PayrollResult& line) {
     return {IDEMPOTENCY_KEY_REUSED,
-            msg::payroll_line_conflict({.amount = money::format_amount(line.amount, coin.decimals), .email = line.email, .line = line.line, .paid = money::format_amount(line.paid, coin.decimals)})};
+            msg::payroll_line_conflict({.amount = money::format_amount(line.amount, coin.decimals),
+                                        .email = line.email,
+                                        .line = line.line,
+                                        .paid = money::format_amount(line.paid, coin.decimals)})};
 }
 
 }  // namespace
@@ -216,16 +219,15 @@ Outcome<Submission> confirm_payroll(const AdminContext& context, std::string_vie
     });
 }
 
-Outcome<void> start_approved_payroll(const AdminContext& context, const Proposal& proposal) {
-    TRY(const PayrollBatch batch, read_payroll_batch(context.database, proposal.action.note));
+Outcome<Submission> start_approved_payroll(const AdminContext& context, const AuditRecord& record) {
+    TRY(const PayrollBatch batch, read_payroll_batch(context.database, record.action.note));
     TRY(const auto results, read_payroll_results(context.database, batch));
     const DueLines due = due_lines(batch, results);
-    if (due.hash != proposal.id) {
+    if (due.hash != record.request_id) {
         return fail(PAYROLL_CHANGED, msg::payroll_changed());
     }
-    return queue_lines(
-        context, batch, due,
-        {.step = Step::approved, .proposer_id = proposal.proposer_id, .request_id = proposal.id});
+    TRY_VOID(queue_lines(context, batch, due, record));
+    return Submission{.payroll_name = record.action.note};
 }
 
 Outcome<PayrollRun> run_payroll(const AdminContext& context, const table::File& file,

@@ -32,8 +32,8 @@ struct PayrollUpload {
 
 /// Starts the payroll of a proposal that the context's administrator approves. The caller must hold
 /// the lock of lock_admin_operations(). Fails if the lines to pay are not those that were proposed.
-[[nodiscard]] Outcome<void> start_approved_payroll(const AdminContext& context,
-                                                   const Proposal& proposal);
+[[nodiscard]] Outcome<Submission> start_approved_payroll(const AdminContext& context,
+                                                         const AuditRecord& record);
 
 /// The result of run_payroll().
 struct PayrollRun {

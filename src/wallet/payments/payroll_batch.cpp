@@ -114,7 +114,7 @@ Outcome<std::vector<PayrollLine>> read_upload(sql::Database& database, const std
                        .email = row.text("email"),
                        .amount = row.amount("amount"),
                        .summed = row.natural("summed"),
-                       .problem = row.text("problem")});
+                       .problem = row.message("problem")});
     }
     return out;
 }
@@ -164,11 +164,11 @@ class PayrollComparison {
         if (row.text("state") != "failed") {
             result.state = row.text("state") == "done" && result.state != sending ? done : sending;
             result.paid = result.paid + amount;
-            result.failure = row.text("failure");
+            result.failure = row.message("failure");
             result.transaction = row.text("tx");
         } else if (result.is_due()) {
             result.state = failed;
-            result.failure = is_latest ? row.text("failure") : result.failure;
+            result.failure = is_latest ? row.message("failure") : result.failure;
             result.is_approved =
                 result.is_approved || (row.flag("approved") && amount == result.amount);
         }

@@ -47,8 +47,8 @@ struct PayrollResult : PayrollLine {
     enum class State { invalid, skipped, ready, sending, done, failed, removed };
 
     State state = State::ready;
-    uint256 paid{};         ///< What the batch has paid the person, including pending payments.
-    std::string failure{};  ///< Why the last payment failed or is delayed.
+    uint256 paid{};     ///< What the batch has paid the person, including pending payments.
+    Message failure{};  ///< Why the last payment failed or is delayed.
     std::string transaction{};
     uint64_t attempts = 0;  ///< The number of earlier attempts to pay the person.
     /// True if two administrators approved this amount for the person, and the payment failed.

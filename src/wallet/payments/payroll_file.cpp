@@ -45,7 +45,9 @@ PayrollLine resolve_record(const Coin& coin, const table::Record& record,
         out.problem = amount.error().text;
     } else {
         out.problem = record.email.empty() ? msg::email_missing() : payee.error().text;
-        out.problem += amount ? "" : ", and " + amount.error().text;
+        if (!amount) {
+            out.problem = msg::two_problems({.first = out.problem, .second = amount.error().text});
+        }
     }
     return out;
 }
@@ -56,7 +58,7 @@ Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, con
                                                     const table::File& file) {
     const auto records = table::read_records(file, table::Layout::payroll);
     if (!records) {
-        return Err(invalid_file({&records.error(), 1}, "no payments were made"));
+        return fail(INVALID_CSV, msg::nothing_paid({.cause = table::with_line(records.error())}));
     }
     std::vector<PayrollLine> out;
     std::unordered_map<std::string, size_t> index_of_user;
@@ -76,7 +78,8 @@ Outcome<std::vector<PayrollLine>> read_payroll_file(sql::Database& database, con
             const auto total = parse_wage(coin, record.amount);
             if (!has_problem && total && *total != sum) {
                 out.push_back({.line = record.line,
-                               .problem = msg::payroll_total_differs({.sum = money::format_amount(sum, coin.decimals)})});
+                               .problem = msg::payroll_total_differs(
+                                   {.sum = money::format_amount(sum, coin.decimals)})});
             }
             continue;
         }

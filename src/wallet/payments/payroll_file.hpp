@@ -13,7 +13,7 @@ struct PayrollLine {
     std::string email{};    ///< The address as the file spells it.
     uint256 amount{};       ///< The sum of the person's lines. It may be zero.
     uint64_t summed = 1;    ///< The number of those lines.
-    std::string problem{};
+    Message problem{};
 };
 
 /// Returns every person and every problem of a file with the columns email and amount, ordered by

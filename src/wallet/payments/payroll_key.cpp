@@ -61,9 +61,7 @@ Outcome<Payment> set_mint_allowance(sql::Database& database, custody::Signer& si
     TRY(Payment payment, create_payment(database, signer, coin, treasury, request, {}));
     if (!earlier) {
         TRY_VOID(record_audit_event(
-            database, treasury,
-            fmt::format("set the mint allowance of the payroll key to {} {}",
-                        money::format_amount(amount, coin.decimals), coin.symbol)));
+            database, treasury, msg::set_mint_allowance({.amount = with_symbol(coin, amount)})));
     }
     return payment;
 }
@@ -103,7 +101,8 @@ Outcome<LineSigner> choose_line_signer(sql::Database& database, custody::Signer&
                                        uint32_t lines_min) {
     TRY(auto run, database.run(SELECT_RUN_ALLOWANCE, {event_id}));
     // Switching the payroll key off also affects a run that has begun.
-    if (run[0].text("allowance").empty() || (lines_min == 0 && run[0].text("allowance") != NO_ALLOWANCE)) {
+    if (run[0].text("allowance").empty() ||
+        (lines_min == 0 && run[0].text("allowance") != NO_ALLOWANCE)) {
         TRY(const std::string allowance,
             create_run_allowance(database, signer, coin, event_id, lines_min));
         TRY_VOID(database.run("UPDATE payroll_runs SET allowance = $2 WHERE event = $1",
@@ -120,8 +119,7 @@ Outcome<LineSigner> choose_line_signer(sql::Database& database, custody::Signer&
 
 Outcome<std::optional<Address>> find_idle_payroll_key(sql::Database& database) {
     TRY(const auto rows, database.run(SELECT_IDLE_PAYROLL_KEY));
-    return rows.empty() ? std::optional<Address>{}
-                        : rows[0].address("address");
+    return rows.empty() ? std::optional<Address>{} : rows[0].address("address");
 }
 
 Outcome<void> revoke_mint_allowance(sql::Database& database, custody::Signer& signer,
@@ -130,8 +128,8 @@ Outcome<void> revoke_mint_allowance(sql::Database& database, custody::Signer& si
         TRY(const auto idle, database.run(SELECT_IDLE_PAYROLL_KEY));
         if (!idle.empty()) {
             // The key's nonce distinguishes the payrolls of one minute.
-            const std::string id =
-                fmt::format("revocation {} {}", now_ms() / REVOCATION_RETRY_MS, idle[0].number("nonce"));
+            const std::string id = fmt::format("revocation {} {}", now_ms() / REVOCATION_RETRY_MS,
+                                               idle[0].number("nonce"));
             TRY_VOID(set_mint_allowance(database, signer, coin, {}, id));
         }
         return {};

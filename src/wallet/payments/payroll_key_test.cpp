@@ -29,7 +29,8 @@ class PayrollKeyTest : public AdminFixture {
             "nonce");
         std::string out;
         for (const sql::Row& row : *rows) {
-            out += (out.empty() ? "" : "|") + row.text("signer") + " " + row.text("kind") + " " + row.text("amount");
+            out += (out.empty() ? "" : "|") + row.text("signer") + " " + row.text("kind") + " " +
+                   row.text("amount");
         }
         return out;
     }

@@ -46,7 +46,7 @@ constexpr std::string_view SELECT_PENDING_LINE = R"(
 /// The payment of a line, or the reason why it has none.
 struct LineOutcome {
     std::string payment_id{};
-    std::string failure{};
+    Message failure{};
 };
 
 /// Returns the request for a row of SELECT_QUEUED_LINES in a row of SELECT_NEXT_RUN.
@@ -54,7 +54,8 @@ PaymentRequest request_for_line(const sql::Row& run, const sql::Row& line) {
     PaymentRequest out =
         payroll_request(run.text("batch"), line.text("person"), line.natural("attempt"));
     if (!line.text("merged_into").empty()) {
-        out.users = {line.text("merged_into")};  // The account has been merged since the line was queued.
+        out.users = {
+            line.text("merged_into")};  // The account has been merged since the line was queued.
     }
     out.amount = line.amount("amount");
     out.note = run.text("message");
@@ -135,9 +136,10 @@ Outcome<bool> pay_queued_lines(sql::Database& database, custody::Signer& signer,
                 std::span(requests).subspan(first, std::min(count, requests.size() - first));
             TRY(const auto outcomes, create_line_payments(database, signer, coin, admin, part));
             for (size_t i = 0; i < outcomes.size(); ++i) {
-                operations.push_back({.position = static_cast<uint64_t>(lines[first + i].number("position")),
-                                      .payment_id = outcomes[i].payment_id,
-                                      .failure = outcomes[i].failure});
+                operations.push_back(
+                    {.position = static_cast<uint64_t>(lines[first + i].number("position")),
+                     .payment_id = outcomes[i].payment_id,
+                     .failure = outcomes[i].failure});
             }
             const uint64_t spent_ms = std::max(now_ms(), began_ms + 1) - began_ms;
             const uint64_t left_ms = limit_ms - std::min(spent_ms, limit_ms);

@@ -45,7 +45,8 @@ Outcome<void> add_lost_payments(sql::Database& database, const std::string& batc
     std::vector<ContractCall> calls;
     std::vector<PayrollResult*> owners;
     for (const sql::Row& account : accounts) {
-        const auto owner = due.find(account.text(account.text("merged_into").empty() ? 0 : 2));
+        const auto owner =
+            due.find(account.text(account.text("merged_into").empty() ? "id" : "merged_into"));
         if (owner != due.end()) {
             const Address address = account.address("address");
             const PaymentRequest request = payroll_request(batch_id, account.text("id"), 1);
@@ -63,7 +64,7 @@ Outcome<void> add_lost_payments(sql::Database& database, const std::string& batc
             result.paid =
                 result.paid + coin::word_at(arguments, MINT_AMOUNT_WORD).value_or(uint256{});
             result.is_recovered = true;
-            result.failure.clear();
+            result.failure = {};
             result.transaction = to_hex0x(crypto::keccak256(lost->raw));
         }
     }

@@ -1,7 +1,9 @@
 #include <wallet/payments/payroll.hpp>
 
+#include <wallet/payments/csv_import.hpp>
 #include <wallet/payments/payroll_queue.hpp>
 #include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/payments/testing/payments_fixture.hpp>
 
 namespace otento::payments {
 namespace {
@@ -177,14 +179,42 @@ TEST_F(PayrollTest, continues_a_payroll_that_a_release_without_batches_has_start
 
 TEST_F(PayrollTest, imports_no_user_unless_every_line_is_valid) {
     const auto rejected = import_users(as(aoi), {"name,email\nMo,mo@x\n\nNo,no\nPo,MO@x"});
-    EXPECT_NE(rejected.error().text.find("line 4: "), std::string::npos);
-    EXPECT_NE(rejected.error().text.find("line 5: line 2 has the same"), std::string::npos);
+    EXPECT_NE(rejected.error().text.english().find("line 4: "), std::string::npos);
+    EXPECT_NE(rejected.error().text.english().find("line 5: line 2 has the same"),
+              std::string::npos);
     const auto ambiguous = import_users(
         as(aoi), {"name,email,department\nMo,mo@x,\nMo,mo@x,Lab\nMo,mo@x,Lab\nMo,mo@x,Sales"});
     EXPECT_EQ(ambiguous.error().text,
               "line 5: line 3 has the same email address with another department; no users were "
               "imported");
     EXPECT_EQ(import_users(as(aoi), {"name,email\nMo,mo@x\nJo,jo@x"})->created, 1u);
+}
+
+class OneStepPayroll : public PaymentsTest {
+  protected:
+    AdminContext as(const User& admin, const std::string& idempotency_key = "") {
+        return {*database, signer, coin, admin, idempotency_key};
+    }
+};
+
+TEST_F(OneStepPayroll, pays_a_valid_payroll_once) {
+    const User aoi = user("Aoi", Role::admin);
+    const User genki = user("Genki", Role::admin);
+    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim"}).error().code, INVALID_CSV);
+    EXPECT_TRUE(search_users(*database, "jo@x", true, 10)->empty());
+    EXPECT_EQ(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim@x"})->created, 2u);
+
+    const std::string csv = "email,amount\njo@x,1\nkim@x,2";
+    EXPECT_EQ(run_payroll(as(aoi), {csv}, "").error().code, IDEMPOTENCY_KEY_REQUIRED);
+    EXPECT_EQ(run_payroll(as(aoi, "may"), {csv + "\nlee@x,3"}, "").error().code, INVALID_CSV);
+    EXPECT_EQ(pending_count(), 0u);
+    EXPECT_FALSE(run_payroll(as(aoi, "may"), {csv}, "")->repeated);
+    EXPECT_TRUE(run_payroll(as(genki, "may"), {csv}, "")->repeated);
+    ASSERT_TRUE(set_approval_limit(as(aoi), 299));
+    ASSERT_TRUE(run_payroll(as(aoi, "june"), {csv}, ""));
+    EXPECT_EQ(list_proposals(*database)->size(), 1u);
+    ASSERT_TRUE(pay_queued_lines(*database, signer, coin));
+    EXPECT_EQ(pending_count(), 2u);
 }
 
 }  // namespace

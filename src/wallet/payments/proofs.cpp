@@ -25,8 +25,8 @@ Outcome<bool> may_see_transaction(sql::Database& database, const User& caller, u
             accounts, [&](const User& account) { return to_hex0x(account.address) == address; });
     };
     return std::ranges::any_of(rows, [&](const sql::Row& row) {
-        return caller.role != Role::user || row.text("kind") == "bonus" || is_own(row.text("sender")) ||
-               is_own(row.text("receiver"));
+        return caller.role != Role::user || row.text("kind") == "bonus" ||
+               is_own(row.text("sender")) || is_own(row.text("receiver"));
     });
 }
 

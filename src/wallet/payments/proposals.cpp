@@ -31,7 +31,7 @@ Proposal proposal_of(const sql::Row& row) {
                        .amount = row.amount("amount"),
                        .recipients = row.natural("recipients"),
                        .note = row.text("note"),
-                       .description = row.text("description")},
+                       .description = row.message("description")},
             .receiver_name = row.text("receiver_name"),
             .receiver_email = row.text("email"),
             .created_ms = row.natural("at_ms")};
@@ -66,7 +66,7 @@ Outcome<Submission> store_proposal(const AdminContext& context, const std::strin
         INSERT_PROPOSAL,
         {id, context.admin.id, action.kind, action.user_id, action.amount.to_decimal(),
          static_cast<int64_t>(now_ms()), action.note, static_cast<int64_t>(action.recipients),
-         fmt::format("{}", fmt::join(recipient_ids, " ")), action.description}));
+         fmt::format("{}", fmt::join(recipient_ids, " ")), action.description.stored()}));
     for (const auto& [name, value] : action.details) {
         TRY_VOID(context.database.run(
             "INSERT INTO proposal_details(proposal, name, value) VALUES ($1, $2, $3)",

@@ -68,8 +68,9 @@ Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& nod
         }
     }
     const bool latest = page.at_latest_block || out.block < coin.first_block;
-    TRY(const auto results, with_code(CHAIN_UNAVAILABLE, node.call(coin.contract, calls,
-                                                latest ? std::nullopt : std::optional(out.block))));
+    TRY(const auto results,
+        with_code(CHAIN_UNAVAILABLE, node.call(coin.contract, calls,
+                                               latest ? std::nullopt : std::optional(out.block))));
     auto result = results.begin();
     out.supply = *result++;
     for (std::vector<Account>* list : {&out.accounts, &out.ownerless}) {

@@ -11,13 +11,6 @@
 namespace otento::payments {
 namespace {
 
-/// Returns an account ID. Keys are derived from it, so its input format must not change.
-std::string derive_user_id(const AccountOrigin& origin, uint64_t generation) {
-    const std::string text = fmt::format("user\n{}\n{}\n{}\n{}", generation, origin.issuer.size(),
-                                         origin.issuer, origin.subject);
-    return to_hex(crypto::keccak256(bytes_of(text))).substr(0, 32);
-}
-
 constexpr std::string_view CLEAR_OWNERLESS = R"(
     UPDATE balances SET ownerless = 0 WHERE address = $1)";
 constexpr std::string_view SELECT_OWNED_AGAIN = R"(
@@ -47,52 +40,24 @@ constexpr uint64_t RECOVERY_RETRY_MS = 60'000;
 
 Outcome<void> recover_account(sql::Database& database, custody::Signer& signer, const Coin& coin,
                               const sql::Row& claim) {
-    const User lost{.id = claim.text("owner"),
-                    .name = claim.text("name"),
-                    .address = claim.address("address")};
+    const User lost{
+        .id = claim.text("owner"), .name = claim.text("name"), .address = claim.address("address")};
     const uint256 balance = claim.amount("amount");
-    TRY_VOID(database.run(INSERT_RECOVERED, {lost.id, lost.name, claim.text("address"), claim.text("sealed_key"),
-                                             static_cast<int64_t>(now_ms())}));
-    TRY_VOID(create_payment(database, signer, coin, lost,
-                            {.users = {claim.text("person")},
-                             .amount = balance,
-                             .note = "Coins recovered after a database restore",
-                             .idempotency_key = fmt::format(
-                                 "recovery {} {}", now_ms() / RECOVERY_RETRY_MS, claim.text("amount"))},
-                            balance));
+    TRY_VOID(
+        database.run(INSERT_RECOVERED, {lost.id, lost.name, claim.text("address"),
+                                        claim.text("sealed_key"), static_cast<int64_t>(now_ms())}));
+    TRY_VOID(create_payment(
+        database, signer, coin, lost,
+        {.users = {claim.text("person")},
+         .amount = balance,
+         .note = "Coins recovered after a database restore",
+         .idempotency_key =
+             fmt::format("recovery {} {}", now_ms() / RECOVERY_RETRY_MS, claim.text("amount"))},
+        balance));
     return {};
 }
 
 }  // namespace
-
-Outcome<std::vector<std::string>> new_user_ids(sql::Database& database,
-                                               std::span<const AccountOrigin> origins) {
-    std::vector<std::string> out(origins.size());
-    std::vector<size_t> open(origins.size());
-    std::iota(open.begin(), open.end(), size_t{0});
-    for (uint64_t generation = 0; !open.empty(); ++generation) {
-        sql::Executions ids;
-        for (const size_t i : open) {
-            out[i] = derive_user_id(origins[i], generation);
-            ids.push_back({out[i]});
-        }
-        TRY(const auto found,
-            database.run_each("SELECT 1 FROM people WHERE id = $1", std::move(ids)));
-        std::vector<size_t> taken;
-        for (size_t i = 0; i < open.size(); ++i) {
-            if (!found[i].empty()) {
-                taken.push_back(open[i]);
-            }
-        }
-        open = std::move(taken);
-    }
-    return out;
-}
-
-Outcome<std::string> new_user_id(sql::Database& database, const AccountOrigin& origin) {
-    TRY(auto ids, new_user_ids(database, {&origin, 1}));
-    return std::move(ids.front());
-}
 
 Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,
                                  const std::string& user_id, const AccountOrigin& origin) {

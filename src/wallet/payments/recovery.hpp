@@ -5,27 +5,12 @@
 
 #include <wallet/custody/signer.hpp>
 #include <wallet/payments/metadata.hpp>
+#include <wallet/payments/user_ids.hpp>
 
 #include <span>
 #include <string>
 
 namespace otento::payments {
-
-/// An identity with which a user is known: a subject at an identity provider, or IMPORT_ISSUER and
-/// the normalized email address.
-struct AccountOrigin {
-    std::string issuer{};
-    std::string subject{};
-};
-
-/// Returns the ID for a new account. It depends only on `origin` and on how many earlier accounts
-/// had the same origin, for example because an email address was reassigned.
-[[nodiscard]] Outcome<std::string> new_user_id(sql::Database& database,
-                                               const AccountOrigin& origin);
-/// Returns the result of new_user_id() for each origin, usually with one round trip to the
-/// database.
-[[nodiscard]] Outcome<std::vector<std::string>> new_user_ids(
-    sql::Database& database, std::span<const AccountOrigin> origins);
 
 /// Records that a user has proven an identity other than the one with which their account was
 /// created. If a database restore lost an account of that identity, the wallet later moves its

@@ -17,39 +17,35 @@ struct ReasonText {
     /// equal.
     std::string_view stored_key;
     /// The rejection reason as auditors see it. Later releases may reword it.
-    std::string_view description;
+    Message (*description)();
 };
 
 // The first string of each entry is a database key that must not be reworded. Auditors see only the
 // second.
 constexpr ReasonText REASONS[] = {
     {RejectionReason::invalid_session,
-     "a session that has ended, or of somebody who is switched off",
-     msg::rejected_session()},
+     "a session that has ended, or of somebody who is switched off", msg::rejected_session},
     {RejectionReason::invalid_api_token, "a program's token that was revoked, or never made",
-     msg::rejected_api_token()},
+     msg::rejected_api_token},
     {RejectionReason::invalid_provider_token, "a token of the provider that is not good here",
-     msg::rejected_provider_token()},
+     msg::rejected_provider_token},
     {RejectionReason::disabled_user_login, "a log-in by somebody who is switched off",
-     msg::rejected_disabled_user()},
-    {RejectionReason::role_not_allowed, "a call that the role does not allow",
-     msg::rejected_role()},
+     msg::rejected_disabled_user},
+    {RejectionReason::role_not_allowed, "a call that the role does not allow", msg::rejected_role},
     {RejectionReason::scope_not_allowed, "a call that a program's token does not allow",
-     msg::rejected_scope()},
+     msg::rejected_scope},
     {RejectionReason::invalid_csrf_token, "a call without the page's own header",
-     msg::rejected_csrf()},
+     msg::rejected_csrf},
     {RejectionReason::foreign_payment, "a look at somebody else's payment",
-     msg::rejected_foreign_payment()},
+     msg::rejected_foreign_payment},
     {RejectionReason::invalid_chat_signature, "a chat command that the chat service did not sign",
-     msg::rejected_chat_signature()},
+     msg::rejected_chat_signature},
     {RejectionReason::invalid_login_state, "a return from the provider that was not begun here",
-     msg::rejected_login_state()},
+     msg::rejected_login_state},
     {RejectionReason::invalid_login_code, "a return from the provider that it does not vouch for",
-     msg::rejected_login()},
-    {RejectionReason::login_not_allowed, "login not allowed",
-     msg::rejected_email()},
-    {RejectionReason::rate_limited, "rate limited",
-     msg::rejected_rate()},
+     msg::rejected_login},
+    {RejectionReason::login_not_allowed, "login not allowed", msg::rejected_email},
+    {RejectionReason::rate_limited, "rate limited", msg::rejected_rate},
 };
 
 constexpr std::string_view COUNT_REJECTION = R"(
@@ -63,9 +59,9 @@ constexpr std::string_view SELECT_REJECTIONS = R"(
     ORDER BY i.last_ms DESC, i.what LIMIT $1)";
 
 /// Returns the description of a stored reason. A key that a newer release wrote is returned as is.
-std::string describe_reason(const std::string& stored_key) {
+Message describe_reason(const std::string& stored_key) {
     const auto found = std::ranges::find(REASONS, stored_key, &ReasonText::stored_key);
-    return found == std::end(REASONS) ? stored_key : std::string(found->description);
+    return found == std::end(REASONS) ? Message(stored_key) : found->description();
 }
 
 }  // namespace

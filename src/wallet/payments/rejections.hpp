@@ -3,6 +3,7 @@
 #pragma once
 
 #include <wallet/messages/error.hpp>
+#include <wallet/sql/database.hpp>
 
 #include <cstdint>
 #include <string>
@@ -30,7 +31,7 @@ enum class RejectionReason {
 /// The count of API requests that were rejected for one user and one reason within one hour.
 struct Rejection {
     /// The reason why the requests were rejected, as text for auditors.
-    std::string description{};
+    Message description{};
     /// The name of the user whose requests were rejected. Empty if the caller was not identified.
     std::string user_name{};
     uint64_t count = 0;

@@ -30,10 +30,11 @@ types::Transaction transaction_of(const PendingPayment& payment) {
         .value_or(types::Transaction{});
 }
 
-std::vector<sql::Value> finished_row(const CheckedPayment& one, const std::string& failure) {
+std::vector<sql::Value> finished_row(const CheckedPayment& one, const Message& failure) {
     const coin::Receipt receipt = one.state.receipt.value_or(coin::Receipt{});
     return {to_hex0x(one.payment.transaction), std::string(failure.empty() ? "done" : "failed"),
-            failure, static_cast<int64_t>(receipt.block), static_cast<int64_t>(receipt.position)};
+            failure.stored(), static_cast<int64_t>(receipt.block),
+            static_cast<int64_t>(receipt.position)};
 }
 
 /// Marks the payments that a lost transaction has made as done, and returns the others.
@@ -95,9 +96,8 @@ Outcome<void> reissue_for_account(const PaymentServices& services, const std::st
         } else if (refused->error().forbidden) {
             TRY_VOID(database.run(FINISH_CHECKED, finished_row(one, refused->error().text)));
         } else {
-            TRY_VOID(
-                record_send_error(database, one.payment.id,
-                                  msg::retry_signing({.cause = refused->error().text})));
+            TRY_VOID(record_send_error(database, one.payment.id,
+                                       msg::retry_signing({.cause = refused->error().text})));
         }
     }
     TRY_VOID(database.run_each(STORE_REISSUED, std::move(rows)));
@@ -141,13 +141,15 @@ Outcome<void> finish_reverted(const PaymentServices& services,
                          .data = transaction_of(one->payment).data,
                          .block = one->state.receipt.value_or(coin::Receipt{}).block});
     }
-    TRY(auto reasons, with_code(CHAIN_UNAVAILABLE, services.node.revert_data(services.coin.contract, calls)));
+    TRY(auto reasons,
+        with_code(CHAIN_UNAVAILABLE, services.node.revert_data(services.coin.contract, calls)));
     if (std::ranges::any_of(reasons, &Bytes::empty)) {
         // The node may no longer have the state of that block.
         for (coin::Simulation& call : calls) {
             call.block.reset();
         }
-        TRY(const auto latest, with_code(CHAIN_UNAVAILABLE, services.node.revert_data(services.coin.contract, calls)));
+        TRY(const auto latest,
+            with_code(CHAIN_UNAVAILABLE, services.node.revert_data(services.coin.contract, calls)));
         for (size_t i = 0; i < reasons.size(); ++i) {
             reasons[i] = reasons[i].empty() ? latest[i] : reasons[i];
         }
@@ -218,9 +220,8 @@ Outcome<void> fill_nonce_gap(const PaymentServices& services, const CheckedPayme
     std::vector<std::string> raws;
     for (const auto& raw : services.signer.sign_all(requests)) {
         if (!raw) {
-            return record_send_error(
-                services.database, payment.id,
-                msg::retry_nonce({.cause = raw.error().text}));
+            return record_send_error(services.database, payment.id,
+                                     msg::retry_nonce({.cause = raw.error().text}));
         }
         raws.push_back(to_hex0x(*raw));
     }

@@ -1,7 +1,6 @@
 #include <wallet/payments/schema.hpp>
 
 #include <wallet/payments/metadata.hpp>
-#include <wallet/payments/user_emails.hpp>
 
 #include <fmt/format.h>
 
@@ -79,7 +78,8 @@ Outcome<void> apply_migrations(sql::Database& database, std::span<const Migratio
             continue;
         }
         if (const auto ran = run_script(database, migration.script); !ran) {
-            return fail(DATABASE_ERROR, msg::migration_failed({.cause = ran.error().text, .name = migration.name}));
+            return fail(DATABASE_ERROR,
+                        msg::migration_failed({.cause = ran.error().text, .name = migration.name}));
         }
         TRY_VOID(database.run("INSERT INTO migrations(name, at_ms) VALUES ($1, $2)",
                               {std::string(migration.name), static_cast<int64_t>(now_ms())}));
@@ -105,13 +105,6 @@ Outcome<void> apply_schema(sql::Database& database, std::span<const Migration> k
         // Every backup must contain the secret, because payments' references depend on it.
         TRY_VOID(init_metadata(database, SHARED_SECRET_KEY, new_id() + new_id()));
         return apply_migrations(database, known);
-    });
-}
-
-Outcome<void> prepare_tables(sql::Database& database) {
-    return sql::transact(database, [&]() -> Outcome<void> {
-        TRY_VOID(apply_schema(database, migrations()));
-        return index_new_users(database);
     });
 }
 

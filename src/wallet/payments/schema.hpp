@@ -25,7 +25,4 @@ struct Migration {
 /// recorded yet. Several wallet instances may call this concurrently. Fails if a newer release has
 /// migrated the database.
 [[nodiscard]] Outcome<void> apply_schema(sql::Database& database, std::span<const Migration> known);
-/// Applies all migrations, and indexes the users that an earlier release has stored.
-[[nodiscard]] Outcome<void> prepare_tables(sql::Database& database);
-
 }  // namespace otento::payments

@@ -88,8 +88,9 @@ Outcome<std::vector<Sender::Listed>> Sender::list_payments() {
         TRY(const auto rows, services_.database.run(LIST_PENDING, {after, int64_t{WINDOW_WEIGHT}}));
         const bool full = rows.size() == WINDOW_WEIGHT;
         // The next page starts with the account that this one cuts off, unless it fills the page.
-        const std::string cut =
-            full && rows.front().text("signer") != rows.back().text("signer") ? rows.back().text("signer") : "";
+        const std::string cut = full && rows.front().text("signer") != rows.back().text("signer")
+                                    ? rows.back().text("signer")
+                                    : "";
         size_t weight = 0;
         for (const sql::Row& row : rows) {
             auto one = listed_from<Listed>(row);
@@ -218,8 +219,7 @@ Outcome<void> Sender::send(const std::vector<PendingPayment>& payments, bool fir
         } else {
             // A rejection is not final: the node may accept the same signed bytes later.
             errors.push_back(
-                {payments[i].id,
-                 "the node rejected the transaction, and the wallet will retry: " + rejections[i]});
+                {payments[i].id, msg::retry_rejected({.cause = rejections[i]}).stored()});
         }
     }
     if (first_time && !batch.transactions.empty()) {

@@ -70,8 +70,7 @@ Outcome<std::optional<Session>> find_session(sql::Database& database, std::strin
     if (rows.empty()) {
         return std::optional<Session>{};
     }
-    return std::optional(
-        Session{.user = user_from_row(rows[0]), .csrf = rows[0].text("csrf")});
+    return std::optional(Session{.user = user_from_row(rows[0]), .csrf = rows[0].text("csrf")});
 }
 
 Outcome<std::string> create_token(sql::Database& database, const User& user,

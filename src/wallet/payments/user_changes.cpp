@@ -5,6 +5,7 @@
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/merges.hpp>
 #include <wallet/payments/proposals.hpp>
+#include <wallet/payments/provisioning.hpp>
 #include <wallet/payments/user_emails.hpp>
 
 #include <fmt/format.h>
@@ -33,6 +34,15 @@ constexpr std::string_view SELECT_PROPOSED_CHANGE = R"(
     SELECT 1 WHERE EXISTS (SELECT 1 FROM user_changes WHERE person = $1 AND kind <> 'address')
         OR EXISTS (SELECT 1 FROM user_changes WHERE target = $1))";
 
+constexpr std::string_view SELECT_UNREACHABLE_IMPORTS = R"(
+    SELECT i.id FROM user_emails u CROSS JOIN user_emails e CROSS JOIN people i
+    WHERE u.state = 'unverified' AND e.email = u.email AND e.state = 'current' AND i.id = e.person
+      AND i.issuer = $1 AND (SELECT active FROM people WHERE id = u.person) = 1
+      AND NOT EXISTS (SELECT 1 FROM people m
+                      WHERE m.merged_into = i.id AND m.merged_into <> '' AND m.issuer <> $1)
+    UNION ALL SELECT person FROM user_changes WHERE kind = 'merge'
+    UNION ALL SELECT target FROM user_changes WHERE kind = 'merge')";
+
 Outcome<User> require_account(sql::Database& database, const std::string& id) {
     TRY(auto user, find_user(database, id));
     if (!user || id == TREASURY_ID) {
@@ -47,13 +57,14 @@ std::string describe_account(const User& user) {
                        user.id);
 }
 
-std::string describe_user_proposal(const UserProposal& proposal) {
+Message describe_user_proposal(const UserProposal& proposal) {
     if (!proposal.email.empty()) {
-        return msg::change_address({.email = proposal.email, .user = describe_account(proposal.user)});
+        return msg::change_address(
+            {.email = proposal.email, .user = describe_account(proposal.user)});
     }
-    return proposal.kept
-               ? msg::change_merge({.duplicate = describe_account(proposal.user), .kept = describe_account(*proposal.kept)})
-               : msg::change_admin({.user = describe_account(proposal.user)});
+    return proposal.kept ? msg::change_merge({.duplicate = describe_account(proposal.user),
+                                              .kept = describe_account(*proposal.kept)})
+                         : msg::change_admin({.user = describe_account(proposal.user)});
 }
 
 Outcome<UserProposal> user_proposal_of(sql::Database& database, const sql::Row& row) {
@@ -83,8 +94,9 @@ Outcome<std::string> propose_user_change(sql::Database& database, const UserProp
     TRY_VOID(database.run(INSERT_USER_CHANGE,
                           {id, std::string(kind), proposal.proposer.id, proposal.user.id, target,
                            static_cast<int64_t>(now_ms())}));
-    TRY_VOID(record_audit_event(database, proposal.proposer,
-                                msg::proposed_change({.change = describe_user_proposal(proposal)})));
+    TRY_VOID(
+        record_audit_event(database, proposal.proposer,
+                           msg::proposed_change({.change = describe_user_proposal(proposal)})));
     // One directory synchronization can propose hundreds of changes, so an hour's share one event.
     TRY_VOID(announce_proposal(
         database, fmt::format("users {} {}", proposal.proposer.id, now_ms() / 3'600'000),
@@ -135,8 +147,8 @@ Outcome<bool> may_change_address_alone(sql::Database& database, const User& user
         TRY(const Evidence use, with_account_use(database, user, {}));
         return !use.has_value;
     }
-    TRY(const auto rows, database.run("SELECT rehired FROM people WHERE id = $1", {user.id}));
-    return rows[0].number() == 0;
+    TRY(const Employment employment, read_employment(database, user.id));
+    return employment.rehire == Rehire::no;
 }
 
 }  // namespace
@@ -150,8 +162,9 @@ Outcome<User> change_department(sql::Database& database, const User& admin,
         if (std::exchange(user.department, department) != department) {
             TRY_VOID(database.run("UPDATE people SET department = $2 WHERE id = $1",
                                   {user.id, department}));
-            TRY_VOID(record_audit_event(database, admin,
-                                        msg::set_department({.department = department, .user = describe_account(user)})));
+            TRY_VOID(record_audit_event(
+                database, admin,
+                msg::set_department({.department = department, .user = describe_account(user)})));
         }
         return user;
     });
@@ -214,11 +227,20 @@ Outcome<bool> is_proposed_address(sql::Database& database, const std::string& em
     return !proposed.empty();
 }
 
+Outcome<Employment> read_employment(sql::Database& database, const std::string& user_id) {
+    TRY(const auto rows,
+        database.run("SELECT employee_number, rehired, email_unconfirmed FROM people WHERE id = $1",
+                     {user_id}));
+    return Employment{.number = rows[0].text("employee_number"),
+                      .rehire = static_cast<Rehire>(rows[0].number("rehired")),
+                      .email_unconfirmed = rows[0].flag("email_unconfirmed")};
+}
+
 Outcome<void> mark_as_rehired(sql::Database& database, const User& admin, const User& user,
                               bool is_proven) {
     TRY(const auto rows,
         database.run("UPDATE people SET rehired = $2 WHERE id = $1 RETURNING email_unconfirmed",
-                     {user.id, int64_t{is_proven ? 1 : 2}}));
+                     {user.id, std::to_underlying(is_proven ? Rehire::proven : Rehire::unproven)}));
     if (rows[0].flag()) {
         TRY_VOID(
             propose_user_change(database, {.proposer = admin, .user = user, .email = user.email}));
@@ -283,10 +305,12 @@ Outcome<UserChangeResult> request_user_update(sql::Database& database, const Use
             TRY_VOID(database.run("DELETE FROM user_changes WHERE person = $1 AND kind = 'admin'",
                                   {user_id}));
         }
-        TRY_VOID(
-            record_audit_event(database, admin,
-                               fmt::format("changed {}: role {}, active {}", describe_account(user),
-                                           to_string(user.role), user.active)));
+        const Message role = label("role", to_string(user.role));
+        TRY_VOID(record_audit_event(
+            database, admin,
+            user.active
+                ? msg::changed_enabled_user({.role = role, .user = describe_account(user)})
+                : msg::changed_disabled_user({.role = role, .user = describe_account(user)})));
         return UserChangeResult{.user = std::move(user)};
     });
 }
@@ -315,7 +339,8 @@ Outcome<UserChangeResult> request_merge(sql::Database& database, const User& adm
         TRY_VOID(apply_merge(database, merge));
         TRY_VOID(record_audit_event(
             database, admin,
-            msg::merged_duplicate({.duplicate = describe_account(merge.duplicate), .kept = describe_account(merge.kept)})));
+            msg::merged_duplicate({.duplicate = describe_account(merge.duplicate),
+                                   .kept = describe_account(merge.kept)})));
         return out;
     });
 }
@@ -352,16 +377,15 @@ Outcome<std::string> approve_user_proposal(sql::Database& database, const User& 
         } else if (!proposal.email.empty()) {
             TRY_VOID(store_address(database, proposal.user, proposal.email, true));
         } else {
-            TRY(const auto in_group,
-                database.run("SELECT 1 FROM scim_users WHERE person = $1 AND group_role = 'admin'",
-                             {proposal.user.id}));
-            const auto source = in_group.empty() ? RoleSource::wallet : RoleSource::scim;
+            TRY(const Provisioning directory, read_provisioning(database, proposal.user.id));
+            const auto source = directory.is_admin ? RoleSource::scim : RoleSource::wallet;
             TRY_VOID(update_user(database, proposal.user.id,
                                  {.role = Role::admin, .active = true, .source = source}));
         }
         TRY_VOID(record_audit_event(
             database, admin,
-            msg::approved_change({.change = describe_user_proposal(proposal), .proposer = describe_account(proposal.proposer)})));
+            msg::approved_change({.change = describe_user_proposal(proposal),
+                                  .proposer = describe_account(proposal.proposer)})));
         return std::string();
     });
 }
@@ -370,9 +394,18 @@ Outcome<void> withdraw_user_proposal(sql::Database& database, const User& admin,
                                      const std::string& id) {
     return sql::transact(database, [&]() -> Outcome<void> {
         TRY(const UserProposal proposal, take_user_proposal(database, id));
-        return record_audit_event(database, admin,
-                                  msg::withdrew_change({.change = describe_user_proposal(proposal)}));
+        return record_audit_event(
+            database, admin, msg::withdrew_change({.change = describe_user_proposal(proposal)}));
     });
+}
+
+Outcome<std::set<std::string>> find_unreachable_imports(sql::Database& database) {
+    TRY(const auto rows, database.run(SELECT_UNREACHABLE_IMPORTS, {std::string(IMPORT_ISSUER)}));
+    std::set<std::string> out;
+    for (const sql::Row& row : rows) {
+        out.insert(row.text());
+    }
+    return out;
 }
 
 }  // namespace otento::payments

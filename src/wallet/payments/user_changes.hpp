@@ -40,6 +40,17 @@ struct UserChangeResult {
     sql::Database& database, std::span<const std::string> emails);
 /// Returns true if a normalized address is proposed for a user.
 [[nodiscard]] Outcome<bool> is_proposed_address(sql::Database& database, const std::string& email);
+/// Whether a leaver's account was enabled again since the last login, as the column `rehired` has
+/// it. Only the employee number proves that the same person has returned.
+enum class Rehire : int64_t { no, proven, unproven };
+struct Employment {
+    std::string number{};  ///< The employee number that SCIM last sent, or empty.
+    Rehire rehire = Rehire::no;
+    bool email_unconfirmed = false;  ///< True if only SCIM vouches for the account's address.
+};
+/// Returns what is stored about the employment of an account's owner. The account must exist.
+[[nodiscard]] Outcome<Employment> read_employment(sql::Database& database,
+                                                  const std::string& user_id);
 /// Records that a leaver's account was enabled again. If `is_proven`, the next login may claim it
 /// by its address, even with a new subject; an address that one administrator has set alone is then
 /// proposed first. The caller must have called lock_users().
@@ -91,5 +102,10 @@ struct UserProposal {
 /// Deletes a proposal. Any administrator may do so.
 [[nodiscard]] Outcome<void> withdraw_user_proposal(sql::Database& database, const User& admin,
                                                    const std::string& id);
+
+/// Returns the IDs of the imported accounts that no login has claimed, and whose address an enabled
+/// user has without verification. That user may be the owner, who cannot reach the account's coins.
+/// It adds the accounts whose owner an administrator has yet to decide.
+[[nodiscard]] Outcome<std::set<std::string>> find_unreachable_imports(sql::Database& database);
 
 }  // namespace otento::payments

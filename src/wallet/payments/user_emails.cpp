@@ -25,15 +25,6 @@ constexpr std::string_view SELECT_SHARED_EMAILS = R"(
       AND EXISTS (SELECT 1 FROM user_emails o WHERE o.email = e.email AND o.person <> e.person)
     GROUP BY e.email HAVING count(*) > 1 ORDER BY e.email LIMIT $2)";
 
-constexpr std::string_view SELECT_UNREACHABLE_IMPORTS = R"(
-    SELECT i.id FROM user_emails u CROSS JOIN user_emails e CROSS JOIN people i
-    WHERE u.state = 'unverified' AND e.email = u.email AND e.state = 'current' AND i.id = e.person
-      AND i.issuer = $1 AND (SELECT active FROM people WHERE id = u.person) = 1
-      AND NOT EXISTS (SELECT 1 FROM people m
-                      WHERE m.merged_into = i.id AND m.merged_into <> '' AND m.issuer <> $1)
-    UNION ALL SELECT person FROM user_changes WHERE kind = 'merge'
-    UNION ALL SELECT target FROM user_changes WHERE kind = 'merge')";
-
 constexpr std::string_view UPDATE_USER_DETAILS = R"(
     UPDATE people SET name = $2, email = $3, email_trusted = $4, sort_key = $5, search_text = $6,
                       department = $7, reading = $8, named_by_hr = $9, login_name = $10
@@ -139,15 +130,6 @@ Outcome<std::vector<DuplicateGroup>> list_duplicates(sql::Database& database,
             }
         }
         out.push_back(std::move(group));
-    }
-    return out;
-}
-
-Outcome<std::set<std::string>> find_unreachable_imports(sql::Database& database) {
-    TRY(const auto rows, database.run(SELECT_UNREACHABLE_IMPORTS, {std::string(IMPORT_ISSUER)}));
-    std::set<std::string> out;
-    for (const sql::Row& row : rows) {
-        out.insert(row.text());
     }
     return out;
 }

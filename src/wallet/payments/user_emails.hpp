@@ -46,11 +46,6 @@ struct DuplicateGroup {
                                                                    const std::string& after,
                                                                    int64_t limit);
 
-/// Returns the IDs of the imported accounts that no login has claimed, and whose address an enabled
-/// user has without verification. That user may be the owner, who cannot reach the account's coins.
-/// It adds the accounts whose owner an administrator has yet to decide (user_changes.hpp).
-[[nodiscard]] Outcome<std::set<std::string>> find_unreachable_imports(sql::Database& database);
-
 /// Records each user's `email` as their address. Skips those that are not valid addresses.
 [[nodiscard]] Outcome<void> add_current_emails(sql::Database& database,
                                                std::span<const User> users);

@@ -140,7 +140,8 @@ Outcome<std::vector<sql::Row>> read_user_rows(sql::Database& database, UserTextC
         keys.push_back({match.sort_key, match.id});
     }
     TRY(auto found,
-        database.run_each(select_users(", $1 AS page_key FROM people p WHERE p.id = $2"), std::move(keys)));
+        database.run_each(select_users(", $1 AS page_key FROM people p WHERE p.id = $2"),
+                          std::move(keys)));
     std::vector<sql::Row> out;
     for (std::vector<sql::Row>& rows : found) {
         std::ranges::move(rows, std::back_inserter(out));

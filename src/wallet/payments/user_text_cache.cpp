@@ -49,7 +49,8 @@ Outcome<std::shared_ptr<const UserTextCache::Snapshot>> UserTextCache::current(
     std::vector<std::pair<UserPosition, std::string>> users;
     users.reserve(rows.size());
     for (const sql::Row& row : rows) {
-        users.emplace_back(UserPosition{.sort_key = row.text("sort_key"), .id = row.text("id")}, row.text("search_text"));
+        users.emplace_back(UserPosition{.sort_key = row.text("sort_key"), .id = row.text("id")},
+                           row.text("search_text"));
     }
     std::ranges::sort(users, is_before, &std::pair<UserPosition, std::string>::first);
     auto fresh = std::make_shared<Snapshot>(Snapshot{.revision = std::move(revision)});

@@ -2,8 +2,9 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/payments/metadata.hpp>
-#include <wallet/payments/recovery.hpp>
+#include <wallet/payments/schema.hpp>
 #include <wallet/payments/user_emails.hpp>
+#include <wallet/payments/user_ids.hpp>
 #include <wallet/payments/user_search.hpp>
 
 #include <fmt/format.h>
@@ -33,7 +34,6 @@ constexpr std::string_view SELECT_LOGIN_OF_ACCOUNT = R"(
 constexpr std::string_view REVOKE_ACCESS[] = {
     "DELETE FROM sessions WHERE person = $1",
     "DELETE FROM tokens WHERE person = $1",
-    "DELETE FROM chats WHERE person = $1",
     "UPDATE people SET chat_link_count = chat_link_count + 1, rehired = 0 WHERE id = $1",
     "DELETE FROM leavers WHERE person = $1",
 };
@@ -58,6 +58,7 @@ Outcome<void> record_active_change(sql::Database& database, const User& user) {
     for (const std::string_view statement : REVOKE_ACCESS) {
         TRY_VOID(database.run(statement, {user.id}));
     }
+    TRY_VOID(on_access_revoked.run(database, user));
     if (!user.active) {
         TRY_VOID(database.run(
             "INSERT INTO leavers(person, at_ms) VALUES ($1, $2) ON CONFLICT DO NOTHING",
@@ -277,8 +278,7 @@ Outcome<void> check_master_key(sql::Database& database, custody::Signer& signer)
 }
 
 Error master_key_mismatch() {
-    return {MASTER_KEY_MISMATCH,
-            msg::master_key_mismatch()};
+    return {MASTER_KEY_MISMATCH, msg::master_key_mismatch()};
 }
 
 Outcome<std::string> read_treasury_key(sql::Database& database) {
@@ -288,6 +288,29 @@ Outcome<std::string> read_treasury_key(sql::Database& database) {
 Outcome<std::string> reserve_deployment_nonce(sql::Database& database) {
     return query_treasury_key(database,
                               "UPDATE people SET nonce = 1 WHERE id = $1 RETURNING sealed_key");
+}
+
+std::string colleague_name(const User& user) {
+    return user.email_trusted || user.name != user.email ? user.name
+                                                         : user.name.substr(0, user.name.find('@'));
+}
+
+Outcome<void> prepare_tables(sql::Database& database) {
+    return sql::transact(database, [&]() -> Outcome<void> {
+        TRY_VOID(apply_schema(database, migrations()));
+        return index_new_users(database);
+    });
+}
+
+Outcome<User> find_owner(sql::Database& database, const std::string& id) {
+    TRY(auto user, find_user(database, id));
+    if (user && !user->merged_into.empty()) {
+        TRY(user, find_user(database, std::string(user->merged_into)));
+    }
+    if (!user || id == TREASURY_ID) {
+        return fail(USER_NOT_FOUND, msg::user_not_found());
+    }
+    return *std::move(user);
 }
 
 }  // namespace otento::payments

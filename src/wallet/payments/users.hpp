@@ -4,6 +4,7 @@
 #include <wallet/custody/signer.hpp>
 #include <wallet/messages/error.hpp>
 #include <wallet/messages/language.hpp>
+#include <wallet/payments/hook.hpp>
 
 #include <optional>
 #include <span>
@@ -44,6 +45,22 @@ struct User {
     RoleSource role_source = RoleSource::wallet;
     bool named_by_hr = false;  ///< True if an import or SCIM has supplied `name`.
     std::string login_name{};  ///< The identity provider's name for the user, if it is not `name`.
+
+    /// Takes the name from HR. The name from an earlier login stays searchable.
+    void take_hr_name(std::string hr_name) {
+        const std::string earlier = std::exchange(name, std::move(hr_name));
+        if (!std::exchange(named_by_hr, true)) {
+            take_login_name(earlier);
+        }
+    }
+    /// Takes the name from a login, which never replaces HR's.
+    void take_login_name(const std::string& claimed) {
+        if (named_by_hr) {
+            login_name = claimed == name || claimed.contains('@') ? "" : claimed;
+        } else {
+            name = claimed;
+        }
+    }
 };
 
 /// The columns that user_from_row() reads, for a query that names the table `people` as `p`.
@@ -84,37 +101,6 @@ struct UserProfile {
     bool is_login = true;  ///< False for a bearer token, whose claims may be outdated.
     int64_t issued_s = 0;  ///< The token's time of issue, or 0 if it has none.
 };
-
-/// The operator's rules for logins. Addresses and domains are normalized.
-struct LoginPolicy {
-    /// The addresses of users who become administrators when they log in.
-    std::vector<std::string> first_admins{};
-    /// If it is not empty, only users with a trusted address in one of these domains may log in.
-    std::vector<std::string> domains{};
-    /// If true, a login creates an account only for an administrator.
-    bool provisioned_only = false;
-    /// A role from a login's groups ends if no token confirms it for this long. 0 means never.
-    uint32_t group_role_days = 30;
-};
-
-/// Returns the user with the profile's identity, creating the account and its key if necessary.
-/// Updates the name and the address if the profile has them.
-[[nodiscard]] Outcome<User> register_user(sql::Database& database, custody::Signer& signer,
-                                          const UserProfile& profile);
-/// Returns the account of a user whom the identity provider has authenticated. The first login
-/// claims an imported account or creates one. A change of the group role since the previous login
-/// is applied even if it demotes the last administrator. Writes nothing if nothing has changed.
-[[nodiscard]] Outcome<User> sync_provider_user(sql::Database& database, custody::Signer& signer,
-                                               const UserProfile& profile,
-                                               const LoginPolicy& policy = {});
-
-/// Ends the roles that no token has confirmed within `policy.group_role_days` before `at_ms`. The
-/// user's next login gives the role again.
-[[nodiscard]] Outcome<void> end_unconfirmed_roles(sql::Database& database,
-                                                  const LoginPolicy& policy, uint64_t at_ms);
-
-/// Makes a user's tokens so far outdated, and lets a new token give the role in `user` again.
-[[nodiscard]] Outcome<void> forget_login_groups(sql::Database& database, const User& user);
 
 /// The ID and key of an account that is not stored yet.
 struct AccountKey {
@@ -174,6 +160,8 @@ struct UserUpdate {
     std::optional<bool> active{};
     RoleSource source = RoleSource::wallet;  ///< The source of `role`.
 };
+/// Runs when an account is disabled or enabled, which ends its sessions and tokens.
+inline Hook<const User&> on_access_revoked;
 /// Changes a user's role or enabled state and returns the updated user. Fails if that would demote
 /// or disable the last active administrator.
 [[nodiscard]] Outcome<User> update_user(sql::Database& database, const std::string& id,
@@ -189,5 +177,15 @@ struct UserUpdate {
 /// Reserves nonce 0 of the treasury account for deploying the contract, and returns the account's
 /// stored key. Locks the account's row until the current transaction ends.
 [[nodiscard]] Outcome<std::string> reserve_deployment_nonce(sql::Database& database);
+
+/// Returns a user's name for colleagues. A name that is an unverified address loses its domain.
+[[nodiscard]] std::string colleague_name(const User& user);
+
+/// Applies all migrations, and indexes the users that an earlier release has stored.
+[[nodiscard]] Outcome<void> prepare_tables(sql::Database& database);
+
+/// Returns the user with this ID or, for a merged duplicate, the account that was kept. Fails with
+/// USER_NOT_FOUND, also for the treasury.
+[[nodiscard]] Outcome<User> find_owner(sql::Database& database, const std::string& id);
 
 }  // namespace otento::payments

@@ -1,14 +1,14 @@
-// Tests identities, roles, search, imports, merges, tokens and chat links on a SQLite database.
+// Tests identities, roles, search, imports, merges and tokens on a SQLite database.
 #include <wallet/payments/users.hpp>
 
 #include <common/base/hex.hpp>
 #include <wallet/custody/local_signer.hpp>
-#include <wallet/payments/chat_links.hpp>
 #include <wallet/payments/employees.hpp>
-#include <wallet/payments/merged_history.hpp>
 #include <wallet/payments/merges.hpp>
 #include <wallet/payments/schema.hpp>
 #include <wallet/payments/sessions.hpp>
+#include <wallet/payments/testing/payments_fixture.hpp>
+#include <wallet/payments/testing/users_fixture.hpp>
 #include <wallet/payments/user_changes.hpp>
 #include <wallet/payments/user_emails.hpp>
 #include <wallet/payments/user_search.hpp>
@@ -21,72 +21,6 @@
 
 namespace otento::payments {
 namespace {
-
-TEST(UserText, normalizes_addresses_without_joining_different_mailboxes) {
-    EXPECT_EQ(normalize_email("\u00a0Ann.Aster＠Ｅxample.com\u3000\r"), "ann.aster@example.com");
-    EXPECT_NE(normalize_email("\u212aim@x"), "kim@x") << "the Kelvin sign is not a K";
-    for (const char* invalid : {"", "a", "@x", "a@", "a b@x", "a@x@y", "a@x;b", "\xff@x"}) {
-        EXPECT_EQ(normalize_email(invalid), "") << invalid;
-    }
-}
-
-TEST(UserText, ignores_width_case_accents_spaces_and_kind_of_kana) {
-    EXPECT_EQ(search_form("Élodie\u00a0ＥＲＡＢＬＥ"), "elodieerable");
-    EXPECT_EQ(search_form("E\u0301lodie Søren Łuk Strauß"), "elodiesorenlukstrauss");
-    EXPECT_EQ(search_form("ｶﾞｸ・ヤマダ"), search_form("がく やまだ"));
-    EXPECT_NE(search_form("がく"), search_form("かく"));
-}
-
-class UsersTest : public ::testing::Test {
-  protected:
-    UsersTest() { EXPECT_TRUE(prepare_tables(*database)); }
-
-    Outcome<User> log_in(UserProfile profile, const LoginPolicy& rules = {}) {
-        profile.issuer = "provider";
-        return sync_provider_user(*database, signer, profile, rules);
-    }
-    /// Logs in with the verified address NAME@x.
-    User verified(const std::string& name, std::optional<Role> group_role = {},
-                  const LoginPolicy& rules = {}) {
-        return log_in({.subject = name,
-                       .name = name,
-                       .email = name + "@x",
-                       .email_verified = true,
-                       .group_role = group_role},
-                      rules)
-            .value();
-    }
-    User imported(const std::string& name, const std::string& email) {
-        return register_user(*database, signer,
-                             {.issuer = IMPORT_ISSUER, .name = name, .email = email})
-            .value();
-    }
-    /// Returns the ID of the user whom an address pays, or the error code.
-    std::string payee(const std::string& email) {
-        const auto found = find_payee(*database, email);
-        return found ? found->user.id : std::string(found.error().code.name);
-    }
-    /// Returns the names of all matching users, read in pages of two.
-    std::multiset<std::string> found(const std::string& text, bool for_admin = false) {
-        std::multiset<std::string> out;
-        UserQuery query{.text = text, .include_disabled = for_admin, .limit = 2, .cache = &texts};
-        do {
-            const UserPage page = list_users(*database, query).value();
-            for (const User& user : page.users) {
-                out.insert(user.name);
-            }
-            query.after = page.next;
-        } while (!query.after.empty());
-        return out;
-    }
-    UserTextCache texts;
-    int64_t number(std::string_view query) { return database->run(query).value()[0].number(); }
-
-    using Names = std::multiset<std::string>;
-    const SystemClock clock;
-    std::unique_ptr<sql::Database> database = *sql::open_database(":memory:");
-    custody::LocalSigner signer{Hash{}, custody::PolicyOptions{.chain_id = 1337}, clock};
-};
 
 TEST_F(UsersTest, pays_only_imported_or_verified_addresses) {
     const User impostor = *log_in({.subject = "i", .email = "new@x", .email_verified = false});
@@ -368,38 +302,6 @@ TEST_F(UsersTest, merges_a_proven_duplicate_at_once) {
     EXPECT_NE(log_in({.subject = "2", .email = "jo@x", .email_verified = true})->id, listed.id);
 }
 
-TEST_F(UsersTest, pages_through_the_history_of_merged_accounts) {
-    const User kept = verified("kept");
-    const User duplicate = verified("duplicate");
-    const User other = verified("other");
-    ASSERT_TRUE(apply_merge(*database, {duplicate, kept}));
-    int64_t block = 7;
-    const auto add = [&](const char* kind, const User& from, const User& to) {
-        ASSERT_TRUE(database->run(
-            "INSERT INTO entries(block, position, tx, kind, sender, receiver, amount, category, "
-            "at_ms) "
-            "VALUES ($1, 0, '', $2, $3, $4, '1', '', 1)",
-            {++block, std::string(kind), to_hex0x(from.address), to_hex0x(to.address)}));
-    };
-    add("transfer", other, duplicate);
-    add("bonus", kept, duplicate);
-    add("transfer", duplicate, other);
-    add("transfer", duplicate, kept);
-    add("transfer", other, kept);
-    for (const int64_t limit : {1, 2, 9}) {
-        std::string seen;
-        HistoryFilter filter;
-        for (auto page = *read_merged_history(*database, kept, filter, limit); !page.empty();
-             page = *read_merged_history(*database, kept, filter, limit)) {
-            for (const Entry& entry : page) {
-                seen += (entry.outgoing ? " -" : " +") + entry.cursor;
-            }
-            filter.before = page.back().cursor;
-        }
-        EXPECT_EQ(seen, " +12.0 -10.0 +9.0 +8.0") << limit;
-    }
-}
-
 TEST_F(UsersTest, needs_a_second_administrator_for_any_other_merge) {
     const User aoi = verified("aoi", Role::admin);
     const User genki = verified("genki", Role::admin);
@@ -493,17 +395,51 @@ TEST_F(UsersTest, records_a_leaver_until_the_account_is_enabled_or_merged) {
     EXPECT_EQ(number("SELECT count(*) FROM leavers"), 0);
 }
 
-TEST_F(UsersTest, accepts_a_chat_link_code_once) {
-    const User jo = verified("jo");
-    const std::string code = chat_link_code("s", jo);
-    EXPECT_TRUE(*link_chat_account(*database, "s", {"U1", code, "jo"}));
-    EXPECT_FALSE(*link_chat_account(*database, "s", {"U2", code}));
-    EXPECT_TRUE(*link_chat_account(*database, "s", {"U3", chat_link_code("s", verified("jo"))}));
-    ASSERT_TRUE(unlink_chat_account(*database, verified("kim"), "U1"));
-    ASSERT_TRUE(unlink_chat_account(*database, jo, "U3"));
-    const auto links = *list_chat_links(*database, jo);
-    ASSERT_EQ(links.size(), 1u);
-    EXPECT_EQ(links[0].label, "jo");
+class Logins : public PaymentsTest {};
+
+TEST_F(Logins, matches_imported_users_only_by_verified_email) {
+    const auto import = [&](const std::string& email) {
+        return register_user(
+                   *database, signer,
+                   {.issuer = IMPORT_ISSUER, .subject = email, .name = "As listed", .email = email})
+            ->id;
+    };
+    const auto log_in = [&](const std::string& subject, const std::string& email, bool verified) {
+        return register_user(*database, signer,
+                             {.issuer = "provider",
+                              .subject = subject,
+                              .name = "As known",
+                              .email = email,
+                              .email_verified = verified})
+            ->id;
+    };
+    const std::string listed_first = import("jo@example.com");
+    EXPECT_EQ(log_in("jo", "jo@example.com", true), listed_first);
+    EXPECT_EQ(import("jo@example.com"), listed_first);
+    EXPECT_EQ((*find_user(*database, listed_first))->name, "As listed");
+
+    const std::string listed_later = log_in("kim", "kim@example.com", true);
+    EXPECT_EQ(import("kim@example.com"), listed_later);
+
+    const std::string impostor = log_in("x", "lee@example.com", false);
+    EXPECT_NE(import("lee@example.com"), impostor) << "an unverified address proves nothing";
+    log_in("kim", "kim.new@example.com", false);
+    EXPECT_EQ(import("kim@example.com"), listed_later) << "an unverified address replaces none";
+    EXPECT_NE(import("kim.new@example.com"), listed_later) << "the new address is not verified";
+}
+
+TEST_F(Logins, takes_the_role_from_the_identity_provider) {
+    const UserProfile access_token{.issuer = "provider", .subject = "jo"};
+    EXPECT_EQ(sync_provider_user(*database, signer, access_token).error().code,
+              ACCOUNT_NOT_REGISTERED);
+    const auto jo = sync_provider_user(
+        *database, signer,
+        {.issuer = "provider", .subject = "jo", .name = "Jo", .role = Role::admin});
+    EXPECT_EQ(update_user(*database, jo->id, {.role = Role::user}).error().code,
+              LAST_ADMINISTRATOR);
+    ASSERT_TRUE(sync_provider_user(*database, signer, access_token));
+    EXPECT_EQ((*find_user(*database, jo->id))->role, Role::admin) << "the token has no groups";
+    EXPECT_EQ((*find_user(*database, jo->id))->name, "Jo");
 }
 
 }  // namespace

@@ -16,12 +16,9 @@ Outcome<bool> run_payroll_job(api::Context& context, sql::Database& database) {
 
 // The ledger decides, because a restored database may know nothing of the allowance.
 Outcome<bool> revoke_unused_mint_allowance(api::Context& context, sql::Database& database) {
-    constexpr uint64_t CHECK_INTERVAL_MS = 2'000;
-    // Other jobs wake this one far more often than it should run.
-    if (payments::now_ms() < context.mint_allowance_due_ms || context.outbox.status().behind) {
+    if (context.outbox.status().behind) {
         return false;
     }
-    context.mint_allowance_due_ms = payments::now_ms() + CHECK_INTERVAL_MS;
     TRY(const auto key, payments::find_idle_payroll_key(database));
     if (!key) {
         return false;
@@ -33,7 +30,8 @@ Outcome<bool> revoke_unused_mint_allowance(api::Context& context, sql::Database&
     return false;
 }
 
-Outcome<payments::Submission> carry_out_payroll(api::Request& request, const payments::AuditRecord& record) {
+Outcome<payments::Submission> carry_out_payroll(api::Request& request,
+                                                const payments::AuditRecord& record) {
     return payments::start_approved_payroll(request.admin_context(), record);
 }
 
@@ -42,7 +40,10 @@ Outcome<payments::Submission> carry_out_payroll(api::Request& request, const pay
 api::Feature feature() {
     api::Feature out{
         .jobs = {{.name = "payroll", .interval_ms = 100, .run = run_payroll_job},
-                 {.name = "mint allowance", .run = revoke_unused_mint_allowance}},
+                 {.name = "mint allowance",
+                  .interval_ms = 2'000,
+                  .run = revoke_unused_mint_allowance,
+                  .is_periodic = true}},
         .proposal_kinds = {{.name = payments::PAYROLL_ACTION, .carry_out = carry_out_payroll}}};
     add_payroll_routes(out.routes);
     return out;

@@ -7,6 +7,21 @@
 #include <wallet/payments/payroll_queue.hpp>
 #include <wallet/payments/user_changes.hpp>
 
+namespace otento::api {
+void describe(Output& out, const payments::PayrollBatch& batch) {
+    out.type("Payroll").pending(batch.pending > 0 || !batch.proposal_id.empty());
+    out.field("name", batch.name).field("message", batch.message);
+    out.field("state",
+              api::OneOf{to_string(batch.state), "invalid|ready|proposed|sending|done|failed"});
+    out.field("upload", batch.upload, "The hash of the latest upload");
+    out.field("by", batch.uploader_name).field("atMs", batch.uploaded_ms);
+    out.field("people", batch.people).field("total", batch.total).field("problems", batch.problems);
+    out.field("pending", batch.pending, "The number of lines that wait for the ledger");
+    out.field("proposal", batch.proposal_id);
+}
+
+}  // namespace otento::api
+
 namespace otento::payroll {
 namespace {
 
@@ -26,7 +41,8 @@ constexpr uint64_t PAYROLL_WAIT_MAX_MS = 20'000;
 constexpr uint64_t PAYROLL_POLL_MS = 50;
 
 constexpr std::string_view BATCH_NAME = "The name of the batch, such as \"2027-01 wages\"";
-constexpr std::string_view PAYROLL_MESSAGE = "A message that every recipient sees with their payment";
+constexpr std::string_view PAYROLL_MESSAGE =
+    "A message that every recipient sees with their payment";
 
 /// Selects the lines of a response.
 struct LinePage {
@@ -56,11 +72,13 @@ void describe(Output& out, const ShownLine& line) {
     out.type("PayrollLine").field("line", line.line).field("person", line.user.id);
     out.field("name", line.user.name).field("email", line.user.email);
     out.field("amount", line.amount).field("summed", line.summed);
-    out.field("state", api::OneOf{to_string(line.state), "invalid|skipped|ready|sending|done|failed|removed"});
+    out.field("state", api::OneOf{to_string(line.state),
+                                  "invalid|skipped|ready|sending|done|failed|removed"});
     out.field("problem", line.problem).field("failure", line.failure).field("paid", line.paid);
     out.field("conflict", line.conflicts(), "True if the person was paid another amount");
     out.field("duplicate", line.has_duplicate, "True if the recipient may have a second account");
-    out.field("change", api::OneOf{line.change, "|added|changed|removed"}, "Since the previous upload");
+    out.field("change", api::OneOf{line.change, "|added|changed|removed"},
+              "Since the previous upload");
     out.field("previous", api::BlankAmount{line.previous}).field("transaction", line.transaction);
 }
 
@@ -74,7 +92,7 @@ struct BatchDetails {
 };
 void describe(Output& out, const BatchDetails& details) {
     const payments::PayrollTotals& totals = details.totals;
-    payroll::describe(out, details.batch);
+    api::describe(out, details.batch);
     out.type("PayrollDetails").pending(false).field("duePeople", totals.due_people);
     out.field("due", totals.due, "What a confirmation would pay");
     out.field("needsApproval", details.needs_approval).field("paidPeople", totals.paid_people);
@@ -84,10 +102,12 @@ void describe(Output& out, const BatchDetails& details) {
     out.field("matching", details.matching, "The number of lines that the filter selects");
 }
 
-Outcome<BatchDetails> read_details(Request& request, const PayrollBatch& batch, const LinePage& page) {
+Outcome<BatchDetails> read_details(Request& request, const PayrollBatch& batch,
+                                   const LinePage& page) {
     TRY(const auto results, payments::read_payroll_results(request.database, batch));
     BatchDetails out{batch, payments::sum_payroll(results)};
-    TRY(const auto clearance, payments::clear_supply_change(request.admin_context(), out.totals.due));
+    TRY(const auto clearance,
+        payments::clear_supply_change(request.admin_context(), out.totals.due));
     out.needs_approval = !out.totals.is_approved && clearance == payments::Clearance::proposal;
     if (batch.state == PayrollBatch::State::ready && out.totals.due_people == 0) {
         out.batch.state = PayrollBatch::State::done;  // For example after a database restore.
@@ -107,7 +127,8 @@ Outcome<BatchDetails> read_details(Request& request, const PayrollBatch& batch, 
 
 struct BatchList : api::Input {
     std::optional<std::string> name = change("name", "List only the batch with this name");
-    uint64_t offset = number("offset", "The number of batches to skip", 0, PAYROLL_OFFSET_MAX).value_or(0);
+    uint64_t offset =
+        number("offset", "The number of batches to skip", 0, PAYROLL_OFFSET_MAX).value_or(0);
 };
 
 Outcome<std::vector<PayrollBatch>> get_payroll_batches(Request& request, const BatchList& in) {
@@ -124,11 +145,12 @@ struct BatchName : api::Input {
 };
 struct BatchLines : BatchName {
     LinePage page{
-        choice("filter",
-               "Selects lines by state, or the changes since the previous upload (differences), "
-               "the people who were paid another amount (conflicts), or those who may have a "
-               "second account (duplicates)",
-               "invalid|skipped|ready|sending|done|failed|removed|differences|conflicts|duplicates"),
+        choice(
+            "filter",
+            "Selects lines by state, or the changes since the previous upload (differences), "
+            "the people who were paid another amount (conflicts), or those who may have a "
+            "second account (duplicates)",
+            "invalid|skipped|ready|sending|done|failed|removed|differences|conflicts|duplicates"),
         number("offset", "The number of lines to skip", 0, PAYROLL_OFFSET_MAX).value_or(0),
         number("limit", "100 by default", 0, LINES_PER_PAGE_MAX).value_or(LINES_PER_PAGE)};
 };
@@ -167,7 +189,8 @@ struct NamedPayrollFile : PayrollFile {
 Outcome<BatchDetails> post_payroll_upload(Request& request, const NamedPayrollFile& in) {
     Bytes buffer;
     TRY(const table::File file, in.file(buffer));
-    TRY(const auto batch, payments::upload_payroll(request.admin_context(), {in.name, file, in.message}));
+    TRY(const auto batch,
+        payments::upload_payroll(request.admin_context(), {in.name, file, in.message}));
     return read_details(request, batch, {.filter = batch.problems > 0 ? "invalid" : ""});
 }
 
@@ -196,8 +219,9 @@ struct PaidBatch {
 };
 void describe(Output& out, const PaidBatch& paid) {
     using enum PayrollBatch::State;
-    payroll::describe(out, paid.batch);
-    out.type("Paid").field("again", paid.repeated, "True if an earlier request has paid some lines");
+    api::describe(out, paid.batch);
+    out.type("Paid").field("again", paid.repeated,
+                           "True if an earlier request has paid some lines");
     out.field("id", paid.batch.proposal_id);
     out.field("failure", paid.batch.state == proposed ? msg::payroll_needs_approval()
                          : paid.batch.state == failed ? msg::payroll_lines_failed()
@@ -227,22 +251,12 @@ Outcome<api::Sent<PaidBatch>> post_payroll(Request& request, const PayrollFile& 
         }
         return true;
     };
-    request.context.defer(std::min(PAYROLL_WAIT_BASE_MS + queued, PAYROLL_WAIT_MAX_MS), std::move(poll));
+    request.context.defer(std::min(PAYROLL_WAIT_BASE_MS + queued, PAYROLL_WAIT_MAX_MS),
+                          std::move(poll));
     return api::Sent<PaidBatch>{};
 }
 
 }  // namespace
-
-void describe(Output& out, const PayrollBatch& batch) {
-    out.type("Payroll").pending(batch.pending > 0 || !batch.proposal_id.empty());
-    out.field("name", batch.name).field("message", batch.message);
-    out.field("state", api::OneOf{to_string(batch.state), "invalid|ready|proposed|sending|done|failed"});
-    out.field("upload", batch.upload, "The hash of the latest upload");
-    out.field("by", batch.uploader_name).field("atMs", batch.uploaded_ms);
-    out.field("people", batch.people).field("total", batch.total).field("problems", batch.problems);
-    out.field("pending", batch.pending, "The number of lines that wait for the ledger");
-    out.field("proposal", batch.proposal_id);
-}
 
 Outcome<PayrollBatch> start_paying(Request& request, std::string_view name) {
     start_payroll_job(request);
@@ -256,10 +270,12 @@ void add_payroll_routes(api::Routes& routes) {
     routes.get("/api/admin/payrolls/batch", Access::admin, "payroll", get_payroll_batch,
                "Get the preview or the results of a payroll batch");
     routes.get("/api/admin/payrolls/batch.csv", Access::admin, "exportPayroll", get_payroll_csv,
-               "Export every line of a payroll batch with its result", {.content_type = "text/csv"});
+               "Export every line of a payroll batch with its result",
+               {.content_type = "text/csv"});
     routes.post("/api/admin/payrolls/upload", Access::admin, "uploadPayroll", post_payroll_upload,
                 "Upload a file with the columns email and amount, and preview it without paying");
-    routes.post("/api/admin/payrolls/confirm", Access::admin, "confirmPayroll", post_payroll_confirmation,
+    routes.post("/api/admin/payrolls/confirm", Access::admin, "confirmPayroll",
+                post_payroll_confirmation,
                 "Pay everyone whom a batch has not paid yet, and retry its failed lines",
                 {.details = "The wallet pays in the background, and a repeat pays no one twice."});
     routes.post("/api/admin/payroll", Access::admin, "payWages", post_payroll,

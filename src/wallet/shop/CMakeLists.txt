@@ -1,6 +1,6 @@
 otento_module(shop
   DEPS api
   LIBS fmt::fmt
-  SOURCES feature.cpp handlers.cpp paging.cpp redemption_export.cpp redemption_handlers.cpp redemption_store.cpp
-    redemptions.cpp request_handlers.cpp requests.cpp reward_handlers.cpp rewards.cpp services.cpp
+  SOURCES feature.cpp handlers.cpp paging.cpp redemption_export.cpp redemption_handlers.cpp redemption_store.cpp redemptions.cpp
+    request_handlers.cpp requests.cpp reward_handlers.cpp rewards.cpp services.cpp
   TESTS shop_test.cpp)

@@ -8,7 +8,15 @@ namespace otento::shop {
 namespace {
 
 Outcome<bool> run_redemption_job(api::Context& context, sql::Database& database) {
-    return settle_finished_redemptions(services_for(context, database));
+    TRY(const auto ids, find_finished_redemptions(database));
+    TRY_VOID(settle_redemptions(services_for(context, database), ids));
+    return !ids.empty();
+}
+
+Outcome<bool> run_restore_job(api::Context& context, sql::Database& database) {
+    TRY(const auto ids, find_restored_redemptions(database));
+    TRY_VOID(settle_redemptions(services_for(context, database), ids));
+    return false;
 }
 
 Outcome<payments::Submission> carry_out_refund(api::Request& request,
@@ -19,7 +27,11 @@ Outcome<payments::Submission> carry_out_refund(api::Request& request,
 }  // namespace
 
 api::Feature feature() {
-    api::Feature out{.jobs = {{.name = "redemptions", .run = run_redemption_job}},
+    api::Feature out{.jobs = {{.name = REDEMPTION_JOB, .run = run_redemption_job},
+                              {.name = RESTORE_JOB,
+                               .interval_ms = 300'000,
+                               .run = run_restore_job,
+                               .is_periodic = true}},
                      .errors = {{REWARD_NOT_FOUND, 404},
                                 {REWARD_SOLD_OUT, 409},
                                 {REWARD_PRICE_CHANGED, 409},

@@ -11,31 +11,6 @@
 namespace otento::shop {
 namespace {
 
-
-// Spreadsheets refer to columns by position, so new columns must go at the end.
-constexpr Wording EXPORT_HEADINGS[] = {
-    {"time", "日時"},
-    {"type", "区分"},
-    {"name", "氏名"},
-    {"email", "メールアドレス"},
-    {"department", "部署"},
-    {"reward", "特典"},
-    {"redeemed", "交換額"},
-    {"refunded", "返金額"},
-    {"status", "現在の状況"},
-    {"redemption_time", "交換日時"},
-    {"note", "メモ"},
-    {"reason", "返金の理由"},
-    {"redemption_id", "交換ID"},
-    {"user_id", "ユーザーID"},
-    {"transaction", "トランザクション"},
-};
-constexpr Wording REDEMPTION_TYPE{"redemption", "交換"};
-constexpr Wording REFUND_TYPE{"refund", "返金"};
-/// The Japanese names of the values of RedemptionStatus, in order.
-constexpr std::string_view JAPANESE_STATUSES[] = {"処理中",   "失敗",   "未対応",
-                                                  "対応済み", "返金中", "返金済み"};
-
 /// The start and the end of a month in Unix milliseconds.
 struct MonthRange {
     int64_t from_ms = 0;
@@ -70,8 +45,7 @@ struct ExportFormat {
     unsigned decimals = 0;
 
     [[nodiscard]] std::string time(int64_t ms) const {
-        return cctz::format("%Y-%m-%d %H:%M:%S",
-                            cctz::time_point<cctz::seconds>(cctz::seconds(ms / 1000)), zone);
+        return payments::format_time("%Y-%m-%d %H:%M:%S", static_cast<uint64_t>(ms), zone);
     }
 
     /// Returns the cells of a line. Refunds have their own column, because a spreadsheet-safe cell
@@ -79,17 +53,15 @@ struct ExportFormat {
     [[nodiscard]] std::vector<std::string> cells(const ExportLine& line) const {
         const Redemption& one = *line.redemption;
         const std::string amount = money::format_amount(one.price, decimals);
-        const Wording status{to_string(one.status()),
-                             JAPANESE_STATUSES[static_cast<size_t>(one.status())]};
         return {time(line.at_ms),
-                std::string((line.is_refund ? REFUND_TYPE : REDEMPTION_TYPE).in(language)),
+                label("movement", line.is_refund ? "refund" : "redemption").in(language),
                 money::text_cell(one.user.name),
                 one.user.email_trusted ? one.user.email : "",
                 money::text_cell(one.user.department),
                 money::text_cell(one.reward_name),
                 line.is_refund ? "" : amount,
                 line.is_refund ? amount : "",
-                std::string(status.in(language)),
+                label("redemption", to_string(one.status())).in(language),
                 time(one.paid_ms),
                 money::text_cell(one.note),
                 line.is_refund ? money::text_cell(one.reason) : "",
@@ -103,14 +75,10 @@ struct ExportFormat {
 
 Outcome<money::Table> export_redemptions(const Services& services, const std::string& month,
                                          Language language) {
-    TRY(const auto company, payments::read_company(services.database, services.coin));
+    TRY(const auto company, payments::read_company(services.database));
     const ExportFormat format{
         .zone = company.zone(), .language = language, .decimals = services.coin.decimals};
     TRY(const MonthRange range, parse_month(month, format.zone));
-    TRY(const auto lost, find_lost_refunds(services.database));
-    for (const std::string& id : lost) {
-        TRY_VOID(settle_redemption(services, id));
-    }
     TRY(const auto paid, select_redemptions(services.database, "r.paid_ms >= $1 AND r.paid_ms < $2",
                                             {range.from_ms, range.to_ms}));
     TRY(const auto refunded,
@@ -126,10 +94,8 @@ Outcome<money::Table> export_redemptions(const Services& services, const std::st
     std::ranges::sort(lines, {}, [](const ExportLine& line) {
         return std::tie(line.at_ms, line.is_refund, line.redemption->position.id);
     });
-    money::Table out(1);
-    for (const Wording& heading : EXPORT_HEADINGS) {
-        out.front().emplace_back(heading.in(language));
-    }
+    // Spreadsheets refer to columns by position, so new columns must go at the end.
+    money::Table out{money::headings(msg::redemption_headings().in(language))};
     for (const ExportLine& line : lines) {
         out.push_back(format.cells(line));
     }

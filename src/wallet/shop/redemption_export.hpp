@@ -11,7 +11,6 @@ namespace otento::shop {
 /// ended do not change.
 /// @param month  As YYYY-MM, in the company's time zone.
 [[nodiscard]] Outcome<money::Table> export_redemptions(const Services& services,
-                                                       const std::string& month,
-                                                       Language language);
+                                                       const std::string& month, Language language);
 
 }  // namespace otento::shop

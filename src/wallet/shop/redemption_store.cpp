@@ -36,9 +36,12 @@ constexpr std::string_view SELECT_FINISHED = R"(
     LIMIT 20)";
 
 // CROSS JOIN makes SQLite start with the lost transactions, of which there are usually none.
-constexpr std::string_view SELECT_LOST_REFUNDS = R"(
+constexpr std::string_view SELECT_RESTORED = R"(
     SELECT r.id FROM lost_transactions l CROSS JOIN redemptions r
-    WHERE r.refund_reference = l.ref)";
+    WHERE r.refund_reference = l.ref
+    UNION SELECT id FROM redemptions r WHERE status IN ('open', 'fulfilled', 'refunded') AND (
+        (SELECT state FROM payments WHERE id = r.payment) <> 'done'
+        OR (status = 'refunded' AND (SELECT state FROM payments WHERE id = r.refund) <> 'done')))";
 
 Redemption redemption_of(const sql::Row& row) {
     const auto payment = [&](const std::string& prefix) -> std::optional<RedemptionPayment> {
@@ -46,8 +49,9 @@ Redemption redemption_of(const sql::Row& row) {
         if (!state) {
             return std::nullopt;
         }
-        return RedemptionPayment{
-            .state = *state, .failure = row.text(prefix + "_failure"), .transaction = row.text(prefix + "_tx")};
+        return RedemptionPayment{.state = *state,
+                                 .failure = row.message(prefix + "_failure"),
+                                 .transaction = row.text(prefix + "_tx")};
     };
     return {.position = {.created_ms = row.number("created_ms"), .id = row.text("redemption")},
             .account_id = row.text("person"),
@@ -65,7 +69,8 @@ Redemption redemption_of(const sql::Row& row) {
             .refunded_by = row.text("refunded_by"),
             .reason = row.text("reason"),
             .has_lost_refund = row.flag("lost_refunds"),
-            .stored_status = redemption_status_from(row.text("status")).value_or(RedemptionStatus::paying),
+            .stored_status =
+                redemption_status_from(row.text("status")).value_or(RedemptionStatus::paying),
             .paid_ms = row.number("paid_ms"),
             .fulfilled_ms = row.number("fulfilled_ms"),
             .refunded_ms = row.number("refunded_ms")};
@@ -137,8 +142,8 @@ Outcome<std::vector<std::string>> find_finished_redemptions(sql::Database& datab
     return select_ids(database, SELECT_FINISHED);
 }
 
-Outcome<std::vector<std::string>> find_lost_refunds(sql::Database& database) {
-    return select_ids(database, SELECT_LOST_REFUNDS);
+Outcome<std::vector<std::string>> find_restored_redemptions(sql::Database& database) {
+    return select_ids(database, SELECT_RESTORED);
 }
 
 }  // namespace otento::shop

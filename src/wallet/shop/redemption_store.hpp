@@ -6,6 +6,8 @@
 namespace otento::shop {
 
 enum class RedemptionStatus { paying, failed, open, fulfilled, refunding, refunded };
+inline constexpr std::string_view REDEMPTION_STATUS_NAMES =
+    "paying|failed|open|fulfilled|refunding|refunded";
 /// Returns the name of a status, as it is stored and shown in the API.
 [[nodiscard]] std::string_view to_string(RedemptionStatus status) noexcept;
 /// Returns the status with this name, or nothing if the name is unknown.
@@ -15,7 +17,7 @@ enum class RedemptionStatus { paying, failed, open, fulfilled, refunding, refund
 /// The burn or the mint of a redemption.
 struct RedemptionPayment {
     Payment::State state = Payment::State::sending;
-    std::string failure{};
+    Message failure{};
     std::string transaction{};  ///< The hash in hexadecimal.
 };
 
@@ -64,8 +66,8 @@ struct Redemption {
 
 /// Returns the IDs of some pending redemptions and refunds whose payment has finished.
 [[nodiscard]] Outcome<std::vector<std::string>> find_finished_redemptions(sql::Database& database);
-/// Returns the IDs of the redemptions whose refund a database restore has lost. The cost depends on
-/// the number of lost transactions.
-[[nodiscard]] Outcome<std::vector<std::string>> find_lost_refunds(sql::Database& database);
+/// Returns the IDs of the redemptions whose refund a database restore has lost, or whose payment a
+/// ledger restore has undone. It reads all redemptions.
+[[nodiscard]] Outcome<std::vector<std::string>> find_restored_redemptions(sql::Database& database);
 
 }  // namespace otento::shop

@@ -18,19 +18,6 @@
 namespace otento::shop {
 namespace {
 
-// The starts of the messages in the user's history, which end with the reward's name.
-constexpr Wording REDEMPTION_MESSAGE{"Reward: ", "特典と交換："};
-constexpr Wording REFUND_MESSAGE{"Refund: ", "特典の返金："};
-
-/// One statement reads all of it, because the indexer confirms a payment and lowers the balance at
-/// once.
-constexpr std::string_view SELECT_SPENDABLE = R"(
-    SELECT 'balance' AS kind, amount FROM balances WHERE address = $2
-    UNION ALL SELECT kind, amount FROM payments
-    WHERE state = 'sending' AND signer = $1 AND kind = 'transfer'
-    UNION ALL SELECT kind, amount FROM payments
-    WHERE state = 'sending' AND signer = 'office' AND kind = 'burn' AND receiver = $1)";
-
 constexpr std::string_view INSERT_REDEMPTION = R"(
     INSERT INTO redemptions(id, person, idempotency_key, reward, reward_name, reward_emoji, price,
                             note, payment, status, holds_item, refund_reference, created_ms)
@@ -80,9 +67,9 @@ struct RedemptionTerms {
 
 /// Returns a message for a user's history in the user's language.
 Outcome<std::string> history_message(const Services& services, const User& user,
-                                     const Wording& start, const std::string& name) {
-    TRY(const auto company, payments::read_company(services.database, services.coin));
-    return std::string(start.in(user.language.value_or(company.language))) + name;
+                                     const Message& message) {
+    TRY(const auto company, payments::read_company(services.database));
+    return message.in(user.language.value_or(company.language));
 }
 
 /// Creates a payment that the treasury account itself requests.
@@ -98,19 +85,13 @@ Outcome<Payment> create_reward_payment(const Services& services,
 /// Checks that the price does not exceed the balance minus the pending transfers and burns.
 Outcome<void> check_spendable(const Services& services, const Spending& spending,
                               const uint256& price) {
-    TRY(const auto rows,
-        services.database.run(SELECT_SPENDABLE,
-                              {spending.user.id, to_hex0x(spending.user.address)}));
-    uint256 indexed;
-    uint256 pending;
-    for (const sql::Row& row : rows) {
-        uint256& sum = row.text("kind") == "balance" ? indexed : pending;
-        sum = sum + row.amount("amount");
-    }
-    const uint256 balance = spending.balance.value_or(indexed);
-    const uint256 available = balance - std::min(pending, balance);
+    TRY(const uint256 available,
+        payments::read_available(services.database, spending.user, spending.balance));
     if (price > available) {
-        return fail(INSUFFICIENT_FUNDS, msg::insufficient_funds({.amount = money::format_amount(available, services.coin.decimals), .symbol = services.coin.symbol}));
+        return fail(INSUFFICIENT_FUNDS,
+                    msg::insufficient_funds(
+                        {.amount = money::format_amount(available, services.coin.decimals),
+                         .symbol = services.coin.symbol}));
     }
     return {};
 }
@@ -124,7 +105,10 @@ Outcome<void> check_order(const Services& services, const Spending& spending,
         return Err(reward_not_found());
     }
     if (reward.price != order.price) {
-        return fail(REWARD_PRICE_CHANGED, msg::price_changed({.amount = money::format_amount(reward.price, services.coin.decimals), .symbol = services.coin.symbol}));
+        return fail(REWARD_PRICE_CHANGED,
+                    msg::price_changed(
+                        {.amount = money::format_amount(reward.price, services.coin.decimals),
+                         .symbol = services.coin.symbol}));
     }
     if (reward.stock == 0) {
         return fail(REWARD_SOLD_OUT, msg::sold_out());
@@ -143,7 +127,8 @@ Outcome<void> store_redemption(const Services& services, const Spending& spendin
         database.run("SELECT id, note FROM redemptions WHERE person = $1 AND idempotency_key = $2",
                      {user.id, spending.idempotency_key}));
     if (!earlier.empty()) {
-        const bool is_same = earlier[0].text("id") == terms.id && earlier[0].text("note") == order.note;
+        const bool is_same =
+            earlier[0].text("id") == terms.id && earlier[0].text("note") == order.note;
         return is_same ? Outcome<void>() : Err(payments::idempotency_key_reused());
     }
     TRY(const auto reward, lock_reward(database, order.reward_id));
@@ -158,7 +143,7 @@ Outcome<void> store_redemption(const Services& services, const Spending& spendin
         TRY_VOID(check_order(services, spending, order, *reward));
     }
     payments::PaymentRequest burn = terms.request(services.coin, payments::Kind::burn, 1);
-    TRY(burn.note, history_message(services, user, REDEMPTION_MESSAGE, reward->name));
+    TRY(burn.note, history_message(services, user, msg::reward_message({.name = reward->name})));
     TRY(const Payment payment, create_reward_payment(services, burn));
     TRY(const bool holds_item, take_item(database, order.reward_id));
     TRY_VOID(database.run(
@@ -178,8 +163,8 @@ Outcome<Payment> create_refund(const Services& services, const Redemption& redem
     TRY(terms.account, stored_user(database, redemption.account_id));
     payments::PaymentRequest mint =
         terms.request(services.coin, payments::Kind::mint, redemption.refund_attempts + 1);
-    TRY(mint.note,
-        history_message(services, redemption.user, REFUND_MESSAGE, redemption.reward_name));
+    TRY(mint.note, history_message(services, redemption.user,
+                                   msg::refund_message({.name = redemption.reward_name})));
     if (terms.account.active) {
         return create_reward_payment(services, mint);
     }
@@ -270,7 +255,12 @@ Outcome<payments::Action> refund_action(const payments::AdminContext& context,
         .amount = redemption.price,
         .recipients = 1,
         .note = reason,
-        .description = msg::refund_reward({.amount = money::format_amount(redemption.price, context.coin.decimals), .reason = reason, .reward = redemption.reward_name, .symbol = context.coin.symbol, .user = user}),
+        .description = msg::refund_reward(
+            {.amount = money::format_amount(redemption.price, context.coin.decimals),
+             .reason = reason,
+             .reward = redemption.reward_name,
+             .symbol = context.coin.symbol,
+             .user = user}),
         .details = {{"redemption", redemption.position.id}}};
 }
 
@@ -294,17 +284,6 @@ Outcome<Payment> start_refund(const payments::AdminContext& context, const Redem
     TRY_VOID(payments::record_action(context, record));
     TRY_VOID(lock_and_settle(services_of(context), redemption.position.id));
     return mint;
-}
-
-Outcome<Page<Redemption>> settled_page(const Services& services, std::vector<Redemption> all,
-                                       size_t limit) {
-    Page<Redemption> out = page_of(std::move(all), limit);
-    for (Redemption& one : out.items) {
-        if (!one.is_settled()) {
-            TRY(one, settle_redemption(services, one.position.id));
-        }
-    }
-    return out;
 }
 
 }  // namespace
@@ -335,9 +314,10 @@ Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
                 {id, static_cast<int64_t>(payments::now_ms())}));
             TRY_VOID(record_redemption_event(database, redemption, payments::REDEMPTION_FULFILLED,
                                              context.admin.id));
+            TRY(const std::string user, payments::user_label(database, redemption.user.id));
             TRY_VOID(payments::record_audit_event(
                 database, context.admin,
-                msg::fulfilled_redemption({.reward = redemption.reward_name, .user = redemption.user.id})));
+                msg::fulfilled_redemption({.reward = redemption.reward_name, .user = user})));
         }
         return read_redemption(database, id);
     });
@@ -400,44 +380,39 @@ Outcome<Redemption> settle_redemption(const Services& services, const std::strin
     return sql::transact(services.database, [&] { return lock_and_settle(services, id); });
 }
 
-Outcome<bool> settle_finished_redemptions(const Services& services) {
-    TRY(const auto ids, find_finished_redemptions(services.database));
+Outcome<void> settle_redemptions(const Services& services, std::span<const std::string> ids) {
     for (const std::string& id : ids) {
         TRY_VOID(settle_redemption(services, id));
     }
-    return !ids.empty();
+    return {};
 }
 
-Outcome<Page<Redemption>> list_own_redemptions(const Services& services, const User& user,
+Outcome<Page<Redemption>> list_own_redemptions(sql::Database& database, const User& user,
                                                const PageQuery& query) {
-    TRY(const auto accounts, payments::account_ids(services.database, user));
+    TRY(const auto accounts, payments::account_ids(database, user));
     std::vector<Redemption> all;
     for (const std::string& account : accounts) {
         std::vector<sql::Value> values = newest_first_values(query);
         values.emplace_back(account);
         TRY(auto some,
-            select_redemptions(services.database, fmt::format("r.person = $4 AND {}", NEWEST_FIRST),
+            select_redemptions(database, fmt::format("r.person = $4 AND {}", NEWEST_FIRST),
                                std::move(values)));
         std::ranges::move(some, std::back_inserter(all));
     }
     sort_newest_first(all);
-    return settled_page(services, std::move(all), query.limit);
+    return page_of(std::move(all), query.limit);
 }
 
-Outcome<Page<Redemption>> list_redemptions(const Services& services,
+Outcome<Page<Redemption>> list_redemptions(sql::Database& database,
                                            std::optional<RedemptionStatus> status,
                                            const PageQuery& query) {
     std::vector<sql::Value> values = newest_first_values(query);
     if (status) {
         values.emplace_back(std::string(to_string(*status)));
     }
-    TRY(auto all,
-        select_redemptions(services.database, status ? NEWEST_FIRST_WITH_STATUS : NEWEST_FIRST,
-                           std::move(values)));
-    TRY(Page<Redemption> out, settled_page(services, std::move(all), query.limit));
-    std::erase_if(out.items,
-                  [&](const Redemption& one) { return status && one.status() != *status; });
-    return out;
+    TRY(auto all, select_redemptions(database, status ? NEWEST_FIRST_WITH_STATUS : NEWEST_FIRST,
+                                     std::move(values)));
+    return page_of(std::move(all), query.limit);
 }
 
 }  // namespace otento::shop

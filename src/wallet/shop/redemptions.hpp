@@ -49,15 +49,15 @@ struct RefundResult {
 /// ledger, and returns the result. Writes nothing if they already do.
 [[nodiscard]] Outcome<Redemption> settle_redemption(const Services& services,
                                                     const std::string& id);
-/// Settles some redemptions whose payment or refund has finished. Returns false if there were none.
-[[nodiscard]] Outcome<bool> settle_finished_redemptions(const Services& services);
+[[nodiscard]] Outcome<void> settle_redemptions(const Services& services,
+                                               std::span<const std::string> ids);
 
 /// Returns a page of a user's redemptions, newest first.
-[[nodiscard]] Outcome<Page<Redemption>> list_own_redemptions(const Services& services,
+[[nodiscard]] Outcome<Page<Redemption>> list_own_redemptions(sql::Database& database,
                                                              const User& user,
                                                              const PageQuery& query);
-/// Returns a page of all users' redemptions, or of those with one status, newest first.
-[[nodiscard]] Outcome<Page<Redemption>> list_redemptions(const Services& services,
+/// Returns a page of all users' redemptions, or of those with one stored status, newest first.
+[[nodiscard]] Outcome<Page<Redemption>> list_redemptions(sql::Database& database,
                                                          std::optional<RedemptionStatus> status,
                                                          const PageQuery& query);
 

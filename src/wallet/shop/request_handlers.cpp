@@ -1,134 +1,83 @@
 // Handlers that create, show, pay and cancel payment requests.
 #include <wallet/shop/handlers.hpp>
-
-#include <wallet/money/amount.hpp>
 #include <wallet/shop/requests.hpp>
 
 namespace otento::shop {
 namespace {
 
-void write_request(jsonrpc::Writer& out, const CoinRequest& request, const api::Context& context) {
-    out.begin_object();
-    out.key("id").string(request.position.id);
-    api::write_colleague(out.key("to"), context, request.recipient);
-    if (request.payer) {
-        api::write_colleague(out.key("payer"), context, *request.payer);
-    } else {
-        out.key("payer").null();
-    }
-    out.key("amount").string(money::format_amount(request.terms.amount, context.coin.decimals));
-    out.key("note").string(request.terms.note);
-    out.key("reusable").boolean(request.terms.reusable);
-    out.key("status").string(to_string(request.status));
-    out.key("reversed").boolean(request.reversed);
-    out.key("paying").boolean(request.paying);
-    out.key("timesPaid").number(static_cast<uint64_t>(request.times_paid));
-    out.key("atMs").number(static_cast<uint64_t>(request.position.created_ms));
-    out.end_object();
-}
+struct TermFields : api::Input {
+    RequestTerms terms{
+        .amount = amount("amount", api::AMOUNT_FIELD),
+        .note = optional("note", "Up to 280 characters, which become the payment's message"),
+        .payer_id = optional("payer", "The ID of the only user who may see and pay the request"),
+        .reusable =
+            flag("reusable", "true if the request stays open after a payment").value_or(false)};
+};
 
-net::HttpResponse request_response(const api::Context& context, const CoinRequest& request) {
-    jsonrpc::Writer out;
-    write_request(out, request, context);
-    return api::json(out.take());
-}
-
-api::HandlerResult post_request(api::Request& request) {
-    RequestTerms terms{.note = request.value("note"), .payer_id = request.value("payer")};
-    TRY(terms.amount, payments::parse_coin_amount(request.context.coin, request.value("amount")));
-    TRY(const auto reusable, request.boolean("reusable"));
-    terms.reusable = reusable.value_or(false);
-    TRY(const CoinRequest created, create_request(services_for(request), request.caller(), terms,
-                                                  request.header("idempotency-key")));
+Outcome<CoinRequest> post_request(Request& request, const TermFields& in) {
+    TRY(CoinRequest created, create_request(services_for(request), request.caller(), in.terms,
+                                            request.idempotency_key()));
     if (created.payer) {
         request.context.wake_jobs();
     }
-    return request_response(request.context, created);
+    return created;
 }
 
-api::HandlerResult get_request(api::Request& request) {
-    TRY(const CoinRequest found,
-        read_request(services_for(request), request.caller(), request.value("id")));
-    return request_response(request.context, found);
+struct RequestId : api::Input {
+    std::string id = required("id", "The payment request's ID");
+};
+
+Outcome<CoinRequest> get_request(Request& request, const RequestId& in) {
+    return read_request(services_for(request), request.caller(), in.id);
 }
 
-api::HandlerResult get_requests(api::Request& request) {
-    TRY(const PageQuery query, read_page_query(request));
-    const std::string role = request.value("role");
-    if (!role.empty() && role != "mine" && role != "payer") {
-        return fail(INVALID_REQUEST, "the field 'role' must be mine or payer");
-    }
-    TRY(const auto page,
-        list_requests(services_for(request), request.caller(),
-                      role == "payer" ? RequestRole::payer : RequestRole::recipient, query));
-    return page_response(page, [&](jsonrpc::Writer& out, const CoinRequest& one) {
-        write_request(out, one, request.context);
-    });
+struct RolePage : api::Paging {
+    bool as_payer = choice("role", "The default is mine", "mine|payer") == "payer";
+};
+
+Outcome<Page<CoinRequest>> get_requests(Request& request, const RolePage& in) {
+    TRY(const PageQuery query, page_query(in));
+    return list_requests(services_for(request), request.caller(),
+                         in.as_payer ? RequestRole::payer : RequestRole::recipient, query);
 }
 
-api::HandlerResult post_request_payment(api::Request& request) {
-    const auto spend = [&](const Spending& spending) {
-        return pay_request(services_for(request), spending, request.value("id"));
-    };
-    TRY(const Payment payment, spend_coins(request, spend));
-    return api::respond_to_submission(request, {.payment_ids = {payment.id}});
+Outcome<api::Sent<Payment>> post_request_payment(Request& request, const RequestId& in) {
+    TRY(const Payment payment, spend_coins(request, [&](const Spending& spending) {
+            return pay_request(services_for(request), spending, in.id);
+        }));
+    return api::await_payments(request, {payment.id});
 }
 
-api::HandlerResult post_cancellation(api::Request& request) {
-    TRY(const CoinRequest canceled,
-        cancel_request(services_for(request), request.caller(), request.value("id")));
-    return request_response(request.context, canceled);
+Outcome<CoinRequest> post_cancellation(Request& request, const RequestId& in) {
+    return cancel_request(services_for(request), request.caller(), in.id);
 }
 
 }  // namespace
 
-void add_request_routes(std::vector<api::Route>& out) {
-    const api::Field id{"id", "The payment request's ID"};
-    constexpr std::string_view REQUEST =
-        "The payment request, whose status is open, paid or canceled. Its page is /#/pay/ID.";
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/requests",
-         .access = api::Access::user,
-         .description = "Request a payment; you may have 100 open requests",
-         .fields = {{"amount", api::AMOUNT_FIELD},
-                    {"note", "Up to 280 characters, which become the payment's message", false},
-                    {"payer", "The ID of the only user who may see and pay the request", false},
-                    {"reusable", "true if the request stays open after a payment", false}},
-         .response_description = REQUEST,
-         .handler = post_request,
-         .scope = "pay"});
-    out.push_back({.method = "GET",
-                   .path = "/api/requests",
-                   .access = api::Access::user,
-                   .description = "List your payment requests, or those that name you as the payer",
-                   .fields = with_paging({{"role", "mine, which is the default, or payer", false}}),
-                   .response_description = "A page of payment requests, newest first.",
-                   .handler = get_requests});
-    out.push_back({.method = "GET",
-                   .path = "/api/request",
-                   .access = api::Access::user,
-                   .description = "Get a payment request",
-                   .fields = {id},
-                   .response_description = REQUEST,
-                   .handler = get_request});
-    out.push_back({.method = "POST",
-                   .path = "/api/requests/pay",
-                   .access = api::Access::user,
-                   .description = "Pay a payment request",
-                   .fields = {id},
-                   .response_description = api::PAYMENT_RESPONSE,
-                   .handler = post_request_payment,
-                   .scope = "pay",
-                   .reads_ledger = true});
-    out.push_back({.method = "POST",
-                   .path = "/api/requests/cancel",
-                   .access = api::Access::user,
-                   .description = "Cancel your payment request, or decline one that names you",
-                   .fields = {id},
-                   .response_description = REQUEST,
-                   .handler = post_cancellation,
-                   .scope = "pay"});
+static void describe(Output& out, const CoinRequest& request) {
+    out.type("PaymentRequest", "Its page is /#/pay/ID").field("id", request.position.id);
+    out.field("to", request.recipient)
+        .field("payer", request.payer)
+        .field("amount", request.terms.amount);
+    out.field("note", request.terms.note).field("reusable", request.terms.reusable);
+    out.field("status", api::OneOf{to_string(request.status), "open|paid|canceled"});
+    out.field("reversed", request.reversed).field("paying", request.paying);
+    out.field("timesPaid", request.times_paid).field("atMs", request.position.created_ms);
+}
+
+void add_request_routes(api::Routes& routes) {
+    routes.post("/api/requests", Access::user, "requestPayment", post_request,
+                "Request a payment; you may have 100 open requests",
+                {.key = api::Key::optional, .scope = "pay"});
+    routes.get("/api/requests", Access::user, "paymentRequests", get_requests,
+               "List your payment requests, or those that name you as the payer, newest first");
+    routes.get("/api/request", Access::user, "paymentRequest", get_request,
+               "Get a payment request");
+    routes.post("/api/requests/pay", Access::user, "payRequest", post_request_payment,
+                "Pay a payment request",
+                {.key = api::Key::required, .scope = "pay", .reads_ledger = true});
+    routes.post("/api/requests/cancel", Access::user, "cancelRequest", post_cancellation,
+                "Cancel your payment request, or decline one that names you", {.scope = "pay"});
 }
 
 }  // namespace otento::shop

@@ -63,9 +63,8 @@ Outcome<std::optional<Address>> find_lost_payer(const Services& services,
     TRY(const auto senders,
         services.database.run("SELECT sender FROM lost_transactions WHERE ref = $1", {reference}));
     for (const sql::Row& row : senders) {
-        const payments::ContractCall call{
-            .sender = row.address(),
-            .data = single_use_call_data(services.coin, request)};
+        const payments::ContractCall call{.sender = row.address(),
+                                          .data = single_use_call_data(services.coin, request)};
         TRY(const auto lost, payments::find_lost_transactions(services.database, {&call, 1}));
         if (lost[0] && lost[0]->call.data == call.data) {
             return std::optional(call.sender);
@@ -129,9 +128,8 @@ Outcome<CoinRequest> lock_request(const Services& services, const User& viewer,
 }
 
 Error already_paid(const CoinRequest& request) {
-    return request.paying
-               ? Error(PAYMENT_REQUEST_PAID, msg::request_being_paid())
-               : Error(PAYMENT_REQUEST_PAID, msg::request_already_paid());
+    return request.paying ? Error(PAYMENT_REQUEST_PAID, msg::request_being_paid())
+                          : Error(PAYMENT_REQUEST_PAID, msg::request_already_paid());
 }
 
 /// Makes a user's paid requests stop counting toward the limit of open ones.
@@ -177,7 +175,8 @@ Outcome<void> store_request(const Services& services, const CoinRequest& request
         database.run("SELECT count(*) FROM payment_requests WHERE person = $1 AND closed = 0",
                      {request.recipient.id}));
     if (open[0].number() >= OPEN_REQUESTS_MAX) {
-        return fail(TOO_MANY_PAYMENT_REQUESTS, msg::too_many_requests({.count = OPEN_REQUESTS_MAX}));
+        return fail(TOO_MANY_PAYMENT_REQUESTS,
+                    msg::too_many_requests({.count = OPEN_REQUESTS_MAX}));
     }
     const std::string reference =
         terms.reusable ? "none"
@@ -206,8 +205,7 @@ Outcome<Payment> create_transfer(const Services& services, const Spending& spend
         request.lost_payer != spending.user.address) {
         return Err(already_paid(request));
     }
-    const Error canceled(PAYMENT_REQUEST_CANCELED,
-                         msg::request_canceled());
+    const Error canceled(PAYMENT_REQUEST_CANCELED, msg::request_canceled());
     if (!request.recipient.active) {
         return Err(canceled);
     }

@@ -1,40 +1,17 @@
 // Handlers for the catalogue of rewards.
-#include <wallet/shop/handlers.hpp>
-
 #include <wallet/money/amount.hpp>
 #include <wallet/payments/images.hpp>
 #include <wallet/payments/user_text.hpp>
+#include <wallet/shop/handlers.hpp>
 #include <wallet/shop/rewards.hpp>
-
-#include <fmt/format.h>
 
 namespace otento::shop {
 namespace {
 
-void write_reward(jsonrpc::Writer& out, const Reward& reward, unsigned decimals) {
-    out.begin_object();
-    out.key("id").string(reward.position.id);
-    out.key("name").string(reward.name);
-    out.key("description").string(reward.description);
-    out.key("emoji").string(reward.emoji);
-    out.key("picture").string(payments::image_url(reward.picture));
-    out.key("price").string(money::format_amount(reward.price, decimals));
-    if (reward.stock == UNLIMITED_STOCK) {
-        out.key("stock").null();
-    } else {
-        out.key("stock").number(static_cast<uint64_t>(reward.stock));
-    }
-    out.key("active").boolean(reward.active);
-    out.end_object();
-}
-
 template <bool INCLUDE_INACTIVE>
-api::HandlerResult get_rewards(api::Request& request) {
-    TRY(const PageQuery query, read_page_query(request));
-    TRY(const auto page, list_rewards(request.database, INCLUDE_INACTIVE, query));
-    return page_response(page, [&](jsonrpc::Writer& out, const Reward& reward) {
-        write_reward(out, reward, request.context.coin.decimals);
-    });
+Outcome<Page<Reward>> get_rewards(Request& request, const api::Paging& in) {
+    TRY(const PageQuery query, page_query(in));
+    return list_rewards(request.database, INCLUDE_INACTIVE, query);
 }
 
 /// Parses a stock as users type it, which may be with full-width digits.
@@ -49,63 +26,50 @@ Outcome<int64_t> parse_stock(std::string_view typed) {
     return static_cast<int64_t>(stock->limbs[0]);
 }
 
-api::HandlerResult post_reward(api::Request& request) {
-    const auto sent = [&](std::string_view name) {
-        return request.values.contains(name) ? std::optional(request.value(name)) : std::nullopt;
-    };
-    RewardChange change{.id = request.value("id"),
-                        .name = sent("name"),
-                        .description = sent("description"),
-                        .emoji = sent("emoji"),
-                        .picture = sent("picture")};
-    if (const auto price = sent("price")) {
-        TRY(change.price, payments::parse_coin_amount(request.context.coin, *price));
+struct RewardFields : api::Input {
+    RewardChange reward{
+        .id = optional("id", "The reward to change. Without it, a reward is created"),
+        .name = change("name", "Up to 100 characters; required for a new reward"),
+        .description = change("description", "Up to 1,000 characters"),
+        .emoji = change("emoji", "An emoji that pages show if the reward has no picture"),
+        .picture = change("picture", api::PICTURE_FIELD),
+        .active = flag("active", "false to stop offering the reward")};
+    std::optional<std::string> price =
+        change("price", "The price as a decimal string; required for a new reward");
+    std::optional<std::string> stock =
+        change("stock", "The number of items that are left, or empty for no limit");
+};
+
+Outcome<Reward> post_reward(Request& request, const RewardFields& in) {
+    RewardChange change = in.reward;
+    if (in.price) {
+        TRY(change.price, payments::parse_coin_amount(request.context.coin, *in.price));
     }
-    if (const auto stock = sent("stock")) {
-        TRY(change.stock, parse_stock(*stock));
+    if (in.stock) {
+        TRY(change.stock, parse_stock(*in.stock));
     }
-    TRY(change.active, request.boolean("active"));
-    TRY(const Reward reward, save_reward(request.admin_context(), change));
-    jsonrpc::Writer out;
-    write_reward(out, reward, request.context.coin.decimals);
-    return api::json(out.take());
+    return save_reward(request.admin_context(), change);
 }
 
 }  // namespace
 
-void add_reward_routes(std::vector<api::Route>& out) {
-    constexpr std::string_view PAGE =
-        "A page of rewards, oldest first. The field 'stock' is null if the stock is unlimited.";
-    out.push_back({.method = "GET",
-                   .path = "/api/rewards",
-                   .access = api::Access::user,
-                   .description = "List the rewards that are offered",
-                   .fields = with_paging(),
-                   .response_description = PAGE,
-                   .handler = get_rewards<false>});
-    out.push_back({.method = "GET",
-                   .path = "/api/admin/rewards",
-                   .access = api::Access::admin,
-                   .description = "List all rewards, including inactive ones",
-                   .fields = with_paging(),
-                   .response_description = PAGE,
-                   .handler = get_rewards<true>});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/rewards",
-         .access = api::Access::admin,
-         .description = "Create or change a reward; absent fields keep their values",
-         .fields = {{"id", "The reward to change. Without it, a reward is created", false},
-                    {"name", "Up to 100 characters; required for a new reward", false},
-                    {"description", "Up to 1,000 characters", false},
-                    {"emoji", "An emoji that pages show if the reward has no picture", false},
-                    {"picture",
-                     "A PNG, JPEG or WebP file of up to 45,000 bytes in base64, or empty", false},
-                    {"price", "The price as a decimal string; required for a new reward", false},
-                    {"stock", "The number of items that are left, or empty for no limit", false},
-                    {"active", "false to stop offering the reward", false}},
-         .response_description = "The reward.",
-         .handler = post_reward});
+static void describe(Output& out, const Reward& reward) {
+    out.type("Reward").field("id", reward.position.id).field("name", reward.name);
+    out.field("description", reward.description).field("emoji", reward.emoji);
+    out.field("picture", payments::image_url(reward.picture)).field("price", reward.price);
+    out.field("stock", reward.stock == UNLIMITED_STOCK ? std::nullopt : std::optional(reward.stock),
+              "null if it is unlimited");
+    out.field("active", reward.active);
+}
+
+void add_reward_routes(api::Routes& routes) {
+    routes.get("/api/rewards", Access::user, "rewards", get_rewards<false>,
+               "List the rewards that are offered, oldest first");
+    routes.get("/api/admin/rewards", Access::admin, "allRewards", get_rewards<true>,
+               "List all rewards, including inactive ones");
+    routes.post("/api/admin/rewards", Access::admin, "saveReward", post_reward,
+                "Create or change a reward; absent fields keep their values",
+                {.key = api::Key::optional});
 }
 
 }  // namespace otento::shop

@@ -60,11 +60,13 @@ Outcome<void> apply_change(sql::Database& database, const RewardChange& change, 
 }
 
 /// Returns the audit log's description of a reward that was just created or changed.
-std::string describe_reward(const Reward& reward, bool is_new, unsigned decimals) {
-    const std::string terms =
-        fmt::format("price={}, stock={}, active={}", money::format_amount(reward.price, decimals),
-                    reward.stock == UNLIMITED_STOCK ? "unlimited" : std::to_string(reward.stock),
-                    reward.active);
+Message describe_reward(const Reward& reward, bool is_new, unsigned decimals) {
+    const std::string price = money::format_amount(reward.price, decimals);
+    const Message stock =
+        reward.stock == UNLIMITED_STOCK ? msg::unlimited_stock() : Message(reward.stock);
+    const Message terms = reward.active
+                              ? msg::active_reward_terms({.price = price, .stock = stock})
+                              : msg::inactive_reward_terms({.price = price, .stock = stock});
     return is_new ? msg::created_reward({.name = reward.name, .terms = terms})
                   : msg::changed_reward({.name = reward.name, .terms = terms});
 }

@@ -17,6 +17,12 @@ class ShopTest : public payments::AdminFixture {
   protected:
     ShopTest() { mug = *save_reward(as(aoi), {.name = "Mug", .price = uint256(40), .stock = 5}); }
 
+    /// Does the work of the background job, and returns true if there was any.
+    bool settle_finished() {
+        const auto ids = find_finished_redemptions(*database).value();
+        EXPECT_TRUE(settle_redemptions(services(), ids));
+        return !ids.empty();
+    }
     Services services() { return {.database = *database, .signer = signer, .coin = coin}; }
     static Spending with_100_coins(const User& user) {
         return {.user = user, .idempotency_key = payments::new_id(), .balance = uint256(100)};
@@ -36,9 +42,7 @@ class ShopTest : public payments::AdminFixture {
         return std::move(result.redemption);
     }
     int64_t stock() { return list_rewards(*database, true, {})->items.front().stock; }
-    int64_t event_count() {
-        return database->run("SELECT count(*) FROM events")->front().number();
-    }
+    int64_t event_count() { return database->run("SELECT count(*) FROM events")->front().number(); }
     Outcome<CoinRequest> ask(const User& recipient, const std::string& payer_id = "") {
         return create_request(services(), recipient, {.amount = uint256(5), .payer_id = payer_id},
                               "");
@@ -72,18 +76,18 @@ TEST_F(ShopTest, accepts_only_a_repeated_redemption_while_the_ledger_is_unavaila
 
 TEST_F(ShopTest, announces_fulfills_and_refunds_a_redemption_only_when_it_is_paid) {
     const std::string id = redeem_mug(with_100_coins(jo))->position.id;
-    EXPECT_FALSE(*settle_finished_redemptions(services()));
+    EXPECT_FALSE(settle_finished());
     EXPECT_EQ(fulfill_redemption(as(aoi), id).error().code, REDEMPTION_STATUS_CONFLICT);
     EXPECT_EQ(refund(id).error().code, REDEMPTION_STATUS_CONFLICT);
     EXPECT_EQ(event_count(), 0);
     settle();
-    EXPECT_TRUE(*settle_finished_redemptions(services()));
-    EXPECT_FALSE(*settle_finished_redemptions(services()));
+    EXPECT_TRUE(settle_finished());
+    EXPECT_FALSE(settle_finished());
     EXPECT_EQ(event_count(), 1);
     EXPECT_EQ(refund(id)->status(), RedemptionStatus::refunding);
     EXPECT_EQ(std::pair(event_count(), stock()), (std::pair<int64_t, int64_t>(1, 4)));
     settle();
-    EXPECT_TRUE(*settle_finished_redemptions(services()));
+    EXPECT_TRUE(settle_finished());
     EXPECT_EQ(std::pair(event_count(), stock()), (std::pair<int64_t, int64_t>(2, 5)));
 }
 
@@ -92,7 +96,7 @@ TEST_F(ShopTest, does_not_refund_a_payment_that_failed_after_a_ledger_restore) {
     ASSERT_EQ(settle_redemption(services(), id)->status(), RedemptionStatus::open);
     ASSERT_TRUE(database->run("UPDATE payments SET state = 'failed'"));
     EXPECT_EQ(refund(id).error().code, REDEMPTION_STATUS_CONFLICT);
-    EXPECT_TRUE(list_redemptions(services(), RedemptionStatus::open, {})->items.empty());
+    EXPECT_TRUE(list_redemptions(*database, RedemptionStatus::open, {})->items.empty());
     EXPECT_NE(read_redemption(*database, id)->refunded_ms, 0);
     EXPECT_EQ(stock(), 5);
 }
@@ -108,7 +112,7 @@ TEST_F(ShopTest, refunds_a_merged_account_once_without_using_the_approval_limit)
     const std::string id = paid_redemption(jo);
     merge_jo_into_kim();
     ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(1)));
-    EXPECT_EQ(list_own_redemptions(services(), kim, {})->items.at(0).user.id, kim.id);
+    EXPECT_EQ(list_own_redemptions(*database, kim, {})->items.at(0).user.id, kim.id);
     EXPECT_TRUE(refund(id));
     EXPECT_TRUE(refund(id));
     EXPECT_EQ(minted(jo), 40);

@@ -1,37 +1,11 @@
-// Creates posts and reactions. One database transaction stores a request with all of its bonuses.
+// Turns posts and reactions into bonuses, which api::PaymentIntake::give_bonus() stores.
 #pragma once
 
+#include <wallet/api/payment_intake.hpp>
 #include <wallet/payments/payments.hpp>
 #include <wallet/social/types.hpp>
 
 namespace otento::social {
-
-/// The most recipients of one post.
-inline constexpr size_t POST_RECIPIENTS_MAX = 20;
-
-/// A giver's allowance as the contract had it at a block.
-struct LedgerAllowance {
-    uint256 amount{};
-    uint64_t block = 0;
-};
-
-/// The user who posts or reacts, and the services that their request needs.
-struct Giver {
-    sql::Database& database;
-    custody::Signer& signer;
-    const payments::Coin& coin;
-    const User& user;
-    std::string idempotency_key{};
-    /// The allowance, or the reason why no new bonus can be given now. A repeated request succeeds
-    /// in both cases.
-    Outcome<LedgerAllowance> allowance;
-};
-
-/// A stored request.
-struct Gift {
-    std::string post{};
-    std::vector<std::string> payments{};  ///< The IDs of its bonuses.
-};
 
 struct NewPost {
     std::vector<std::string> recipients{};  ///< User IDs.
@@ -39,8 +13,10 @@ struct NewPost {
     std::string value{};                    ///< The ID of a company value, or empty.
     std::string message{};
 };
-/// Signs and stores a bonus for each recipient or, after an error, for none.
-[[nodiscard]] Outcome<Gift> create_post(const Giver& giver, const NewPost& post);
+/// Returns the bonus that makes a post.
+[[nodiscard]] Outcome<api::Bonus> bonus_for_post(sql::Database& database, const User& giver,
+                                                 const std::string& idempotency_key,
+                                                 const NewPost& post);
 
 struct NewReaction {
     std::string post{};  ///< The post's ID or one of its transaction hashes.
@@ -48,21 +24,16 @@ struct NewReaction {
     /// The bonus for each of the post's enabled recipients other than the giver, or zero.
     uint256 amount{};
 };
-/// Adds a reaction. It needs an idempotency key and an allowance only if it has an amount.
-[[nodiscard]] Outcome<Gift> add_reaction(const Giver& giver, const NewReaction& reaction);
+/// Returns the bonus that makes a reaction with an amount.
+[[nodiscard]] Outcome<api::Bonus> bonus_for_reaction(sql::Database& database, const User& giver,
+                                                     const std::string& idempotency_key,
+                                                     const NewReaction& reaction);
+/// Adds a reaction without an amount, and returns the post's ID. The idempotency key may be empty.
+[[nodiscard]] Outcome<std::string> add_reaction(sql::Database& database, const User& user,
+                                                const std::string& idempotency_key,
+                                                const NewReaction& reaction);
 /// Removes a user's reaction, if there is one. Its coins stay with the recipients.
 [[nodiscard]] Outcome<void> remove_reaction(sql::Database& database, const User& user,
                                             const NewReaction& reaction);
-
-/// The combined state of a request's bonuses.
-struct GiftState {
-    payments::Payment::State state = payments::Payment::State::done;
-    std::string failure{};
-    /// True if the only reason for the state `sending` is that the post index lacks a bonus.
-    bool awaits_index = false;
-};
-/// Returns `sending` until each bonus has failed or is in the post index, and then `failed` if any
-/// has failed.
-[[nodiscard]] Outcome<GiftState> read_gift_state(sql::Database& database, const Gift& gift);
 
 }  // namespace otento::social

@@ -1,6 +1,6 @@
 #include <wallet/social/giving.hpp>
 
-#include <wallet/payments/history.hpp>
+#include <wallet/api/responses.hpp>
 #include <wallet/payments/index_store.hpp>
 #include <wallet/social/moderation.hpp>
 #include <wallet/social/testing/social_fixture.hpp>
@@ -51,33 +51,70 @@ TEST_F(Giving, stores_no_bonus_if_one_recipient_is_invalid) {
 }
 
 TEST_F(Giving, repeats_a_request_without_a_ledger_and_rejects_a_different_one) {
-    const Gift first = *create_post(giver(jo, "key"), to_both(50));
+    const auto first = *create_post(giver(jo, "key"), to_both(50));
     Giver offline = giver(jo, "key");
     offline.allowance = fail(CHAIN_UNAVAILABLE, "no node responds");
     EXPECT_EQ(create_post(offline, to_both(50))->post, first.post);
     EXPECT_EQ(
         code_of(create_post(offline, {.recipients = {kim.id}, .amount = 50, .message = "Thanks"})),
         "IDEMPOTENCY_KEY_REUSED");
-    EXPECT_EQ(code_of(add_reaction(offline, {.post = first.post, .emoji = "👏", .amount = 1})),
+    EXPECT_EQ(code_of(react(offline, {.post = first.post, .emoji = "👏", .amount = 1})),
               "IDEMPOTENCY_KEY_REUSED");
     offline.idempotency_key = "new";
     EXPECT_EQ(code_of(create_post(offline, to_both(1))), "CHAIN_UNAVAILABLE");
     EXPECT_EQ(stored_payments(), 2u);
 }
 
-TEST_F(Giving, is_done_only_when_the_feed_has_the_post) {
-    const Gift gift = *create_post(giver(jo, "key"), to_both(5));
-    EXPECT_EQ(read_gift_state(*database, gift)->state, State::sending);
+TEST_F(Giving, has_a_post_in_the_feed_once_it_is_indexed) {
+    const auto gift = *create_post(giver(jo, "key"), to_both(5));
     confirm();
-    EXPECT_EQ(read_gift_state(*database, gift)->state, State::sending);
-    ASSERT_TRUE(update_post_index(*database));
-    EXPECT_EQ(read_gift_state(*database, gift)->state, State::done);
+    EXPECT_EQ(feed(), Ids{});
+    ASSERT_TRUE(index_new_bonuses(*database));
     EXPECT_EQ(feed(), Ids{gift.post});
 
-    const Gift failing = *create_post(giver(jo, "other"), to_both(5));
+    ASSERT_TRUE(create_post(giver(jo, "other"), to_both(5)));
     settle("the coin is paused");
-    EXPECT_EQ(read_gift_state(*database, failing)->failure, "the coin is paused");
-    EXPECT_EQ(read_gift_state(*database, failing)->state, State::failed);
+    const auto failed = create_post(giver(jo, "other"), to_both(5))->payments;
+    EXPECT_EQ(api::deciding_payment(failed).failure, "the coin is paused");
+    EXPECT_EQ(api::deciding_payment(failed).state, State::failed);
+}
+
+TEST_F(Giving, decides_each_post_of_a_batch_as_a_whole) {
+    const auto post = [&](const std::string& key, const NewPost& fields) {
+        return *bonus_for_post(*database, jo, key, fields);
+    };
+    const api::Bonus single{.giver = jo,
+                            .recipients = {kim.id},
+                            .amount = 10,
+                            .message = "Thanks",
+                            .idempotency_key = "single"};
+    const auto results = give_all(
+        giver(jo, ""), {post("a", to_both(30)), post("a", to_both(30)), post("a", to_both(1)),
+                        post("b", to_both(21)),
+                        post("c", {.recipients = {kim.id, "unknown"}, .amount = 1, .message = "x"}),
+                        single, post("d", to_both(15))});
+    std::vector<std::string_view> codes;
+    std::ranges::transform(results, std::back_inserter(codes), code_of<payments::Accepted>);
+    EXPECT_EQ(codes,
+              (std::vector<std::string_view>{"", "", "IDEMPOTENCY_KEY_REUSED", "ALLOWANCE_EXCEEDED",
+                                             "USER_NOT_FOUND", "", ""}));
+    EXPECT_EQ(results[1]->post, results[0]->post);
+    EXPECT_TRUE(results[1]->fresh.empty()) << "a repeat is not sent twice";
+    EXPECT_EQ(stored_payments(), 5u);
+    EXPECT_EQ(run("SELECT nonce FROM people WHERE id = $1", {jo.id})[0].number(), 5);
+}
+
+TEST_F(Giving, applies_the_same_rules_to_a_bonus_without_a_post) {
+    const auto code = [&](uint64_t amount, const std::string& category,
+                          const std::string& message) {
+        return code_of(
+            give_all(giver(jo, ""), {{jo, {kim.id}, amount, category, message, "key"}})[0]);
+    };
+    EXPECT_EQ(code(101, "", "Thanks"), "ALLOWANCE_EXCEEDED");
+    EXPECT_EQ(code(1, "reaction", "Thanks"), "INVALID_REQUEST");
+    EXPECT_EQ(code(1, "", " \u3000"), "INVALID_REQUEST");
+    EXPECT_EQ(stored_payments(), 0u);
+    EXPECT_EQ(code(100, "any category", "Thanks"), "");
 }
 
 TEST_F(Giving, pages_posts_with_several_recipients_without_repeating_one) {
@@ -100,48 +137,33 @@ TEST_F(Giving, gives_a_reactions_coins_to_the_other_enabled_recipients) {
     const std::string post = thank(jo, {kim.id, genki.id, aoi.id});
     run("UPDATE people SET active = 0 WHERE id = $1", {genki.id});
     const NewReaction reaction{.post = post, .emoji = "❤", .amount = 3};
-    ASSERT_EQ(add_reaction(giver(kim, "key"), reaction)->payments.size(), 1u);
+    ASSERT_EQ(react(giver(kim, "key"), reaction)->payments.size(), 1u);
     EXPECT_EQ(find_post(*database, kim, post)->reactions.at(0).amount, uint256{});
     confirm();
     finish_jobs();
     EXPECT_TRUE(find_post(*database, kim, post)->reactions.at(0).mine);
     EXPECT_EQ(feed(), Ids{post});
-    EXPECT_EQ(payments::read_feed(*database, {}, 9)->size(), 3u);
     EXPECT_EQ(events("reaction.added"), 0u);
 
     ASSERT_TRUE(remove_reaction(*database, kim, reaction));
-    ASSERT_TRUE(add_reaction(giver(kim, "key"), reaction));
+    ASSERT_TRUE(react(giver(kim, "key"), reaction));
     const Reaction left = find_post(*database, kim, post)->reactions.at(0);
     EXPECT_EQ(left.count, 0);
     EXPECT_EQ(left.amount, uint256(3));
     EXPECT_EQ(stored_payments(), 4u);
-    EXPECT_EQ(code_of(add_reaction(giver(kim, "self"),
-                                   {.post = thank(jo, {kim.id}), .emoji = "👏", .amount = 1})),
+    EXPECT_EQ(code_of(react(giver(kim, "self"),
+                            {.post = thank(jo, {kim.id}), .emoji = "👏", .amount = 1})),
               "SELF_PAYMENT");
 }
 
 TEST_F(Giving, notifies_each_recipient_of_a_reaction_once) {
     const NewReaction reaction{.post = thank(jo, {kim.id, genki.id}), .emoji = "🎉"};
-    ASSERT_TRUE(add_reaction(giver(aoi, ""), reaction));
+    ASSERT_TRUE(react(giver(aoi, ""), reaction));
     ASSERT_TRUE(remove_reaction(*database, aoi, reaction));
-    ASSERT_TRUE(add_reaction(giver(aoi, ""), reaction));
+    ASSERT_TRUE(react(giver(aoi, ""), reaction));
     EXPECT_EQ(events("reaction.added"), 2u);
-    EXPECT_EQ(code_of(add_reaction(giver(aoi, ""), {.post = reaction.post, .emoji = "x"})),
+    EXPECT_EQ(code_of(react(giver(aoi, ""), {.post = reaction.post, .emoji = "x"})),
               "INVALID_REQUEST");
-}
-
-TEST_F(Giving, keeps_a_hidden_post_hidden_during_and_after_a_ledger_restore) {
-    const std::string post = thank(jo, {kim.id, genki.id});
-    ASSERT_TRUE(set_visibility(*database, aoi, {.post = post, .reason = "Rude"}));
-    ASSERT_TRUE(payments::rewind_index(*database, 0));
-    finish_jobs();
-    EXPECT_EQ(code_of(find_post(*database, aoi, post)), "POST_NOT_FOUND");
-    confirm();
-    EXPECT_TRUE(payments::read_history(*database, genki, {}, 1)->at(0).hidden);
-    EXPECT_TRUE(payments::read_feed(*database, {}, 9)->empty());
-    finish_jobs();
-    EXPECT_EQ(find_post(*database, aoi, post)->bonuses.size(), 2u);
-    EXPECT_EQ(feed(), Ids{});
 }
 
 TEST_F(Giving, reopens_dismissed_reports_only_for_a_new_reporter) {

@@ -39,19 +39,19 @@ Outcome<std::string> parse_reason(std::string_view text) {
     return std::string(text);
 }
 
-/// Returns the author for the audit log, which replaces a user's ID with their name.
-std::string author_label(const Post& post) {
-    return post.author.id.empty() ? post.author.name : post.author.id;
+Outcome<std::string> author_label(sql::Database& database, const Post& post) {
+    return post.author.id.empty() ? Outcome<std::string>(post.author.name)
+                                  : payments::user_label(database, post.author.id);
 }
 
 Outcome<void> hide_post(sql::Database& database, const User& admin, const Post& post,
                         const std::string& reason) {
     TRY_VOID(
         database.run(SET_OUTCOME, {post.id, std::string("hidden"), reason, moderation_time_ms()}));
+    TRY(const std::string author, author_label(database, post));
     // Auditors read the log, so it must not contain the message.
     TRY_VOID(payments::record_audit_event(
-        database, admin,
-        msg::hid_post({.post = post.id, .reason = reason, .user = author_label(post)})));
+        database, admin, msg::hid_post({.post = post.id, .reason = reason, .user = author})));
     if (post.author.id.empty()) {
         return {};
     }
@@ -74,10 +74,9 @@ Outcome<void> add_reports(sql::Database& database, std::vector<ModeratedPost>& p
     TRY(const auto found, database.run_each(SELECT, std::move(ids)));
     for (size_t i = 0; i < posts.size(); ++i) {
         for (const sql::Row& row : found[i]) {
-            posts[i].reports.push_back(
-                {.reporter = payments::user_from_row(row),
-                 .reason = row.text("reason"),
-                 .at_ms = row.natural("at_ms")});
+            posts[i].reports.push_back({.reporter = payments::user_from_row(row),
+                                        .reason = row.text("reason"),
+                                        .at_ms = row.natural("at_ms")});
         }
     }
     return {};
@@ -123,10 +122,12 @@ Outcome<void> set_visibility(sql::Database& database, const User& admin, const V
         }
         TRY_VOID(database.run(
             SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
+        TRY(const std::string author, author_label(database, post));
         return payments::record_audit_event(
             database, admin,
-            fmt::format("showed the post {} by {} again{}", post.id, author_label(post),
-                        reason.empty() ? "" : fmt::format(", \"{}\"", reason)));
+            reason.empty()
+                ? msg::showed_post({.post = post.id, .user = author})
+                : msg::showed_post_because({.post = post.id, .reason = reason, .user = author}));
     });
 }
 
@@ -144,9 +145,9 @@ Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
         }
         TRY_VOID(database.run(
             SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
+        TRY(const std::string author, author_label(database, post));
         return payments::record_audit_event(
-            database, admin,
-            msg::dismissed_reports({.post = post.id, .user = author_label(post)}));
+            database, admin, msg::dismissed_reports({.post = post.id, .user = author}));
     });
 }
 

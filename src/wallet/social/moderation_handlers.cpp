@@ -1,97 +1,75 @@
 // Handlers with which users report posts, and administrators hide them.
 #include <wallet/social/handlers.hpp>
-
 #include <wallet/social/moderation.hpp>
 
 namespace otento::social {
 namespace {
 
-api::HandlerResult post_report(api::Request& request) {
-    TRY_VOID(catch_up(request.context, request.database));
-    TRY_VOID(report_post(request.database, request.caller(), request.value("post"),
-                         request.value("reason")));
+struct Objection : PostName {
+    std::string reason = optional("reason", "The reason in up to 280 characters");
+};
+
+Outcome<api::Progress> post_report(Request& request, const Objection& in) {
+    TRY_VOID(catch_up(request));
+    TRY_VOID(report_post(request.database, request.caller(), in.post, in.reason));
     request.context.wake_jobs();
-    return done_response();
+    return done();
 }
 
-api::HandlerResult post_hide(api::Request& request) {
-    TRY(const auto hidden, request.boolean("hidden"));
-    TRY_VOID(catch_up(request.context, request.database));
-    TRY_VOID(set_visibility(request.database, request.caller(),
-                            {.post = request.value("post"),
-                             .hidden = hidden.value_or(true),
-                             .reason = request.value("reason")}));
+struct Hiding : Objection {
+    bool hidden =
+        flag("hidden", "true (the default) hides the post, and false shows it").value_or(true);
+};
+
+Outcome<api::Progress> post_hiding(Request& request, const Hiding& in) {
+    TRY_VOID(catch_up(request));
+    TRY_VOID(set_visibility(request.database, request.caller(), {in.post, in.hidden, in.reason}));
     request.context.wake_jobs();
-    return done_response();
+    return done();
 }
 
-api::HandlerResult post_dismiss(api::Request& request) {
-    TRY_VOID(dismiss_reports(request.database, request.caller(), request.value("post")));
-    return done_response();
+Outcome<api::Progress> post_dismissal(Request& request, const PostName& in) {
+    TRY_VOID(dismiss_reports(request.database, request.caller(), in.post));
+    return done();
 }
 
-api::HandlerResult get_reports(api::Request& request) {
-    const std::string state = request.value("state");
-    if (!state.empty() && state != "open" && state != "closed") {
-        return fail(INVALID_REQUEST, "the field 'state' must be open or closed");
-    }
-    TRY(const PageRequest wanted, requested_page(request));
-    TRY_VOID(catch_up(request.context, request.database));
-    TRY(const auto page,
-        list_moderated_posts(request.database, request.caller(), state != "closed", wanted));
-    jsonrpc::Writer out;
-    out.begin_object().key("items").begin_array();
-    for (const ModeratedPost& item : page.items) {
-        write_post(out.begin_object().key("post"), item.post, request.context);
-        out.key("reports").begin_array();
-        for (const Report& report : item.reports) {
-            api::write_user(out.begin_object().key("by"), report.reporter);
-            out.key("reason").string(report.reason).key("atMs").number(report.at_ms).end_object();
-        }
-        out.end_array().key("reportCount").number(static_cast<uint64_t>(item.report_count));
-        out.key("outcome").string(item.outcome).key("reason").string(item.reason).end_object();
-    }
-    return api::json(out.end_array().key("next").string(page.next).end_object().take());
+struct ReportFields : PageFields {
+    bool open = choice("state", "The default is open", "open|closed") != "closed";
+};
+
+Outcome<Page<ModeratedPost>> get_reports(Request& request, const ReportFields& in) {
+    TRY_VOID(catch_up(request));
+    return list_moderated_posts(request.database, request.caller(), in.open, in.page);
 }
 
 }  // namespace
 
-void add_moderation_routes(std::vector<api::Route>& out) {
-    constexpr std::string_view DONE = "The state, which is done.";
-    out.push_back({.method = "POST",
-                   .path = "/api/posts/report",
-                   .access = api::Access::user,
-                   .description = "Report a post to the administrators",
-                   .fields = {POST_FIELD, {"reason", "The reason in up to 280 characters", false}},
-                   .response_description = DONE,
-                   .handler = post_report,
-                   .scope = "bonus"});
-    out.push_back(
-        {.method = "GET",
-         .path = "/api/admin/reports",
-         .access = api::Access::admin,
-         .description = "List the posts that were reported or hidden",
-         .fields = {{"state", "open (the default) or closed", false}, AFTER_FIELD, LIMIT_FIELD},
-         .response_description = "A page of posts in 'items', each with its first 50 reports and "
-                                 "its outcome, and the cursor 'next'.",
-         .handler = get_reports});
-    out.push_back(
-        {.method = "POST",
-         .path = "/api/admin/posts/hide",
-         .access = api::Access::admin,
-         .description = "Hide a post or show it again; its coins stay with the recipients",
-         .fields = {POST_FIELD,
-                    {"hidden", "true (the default) to hide the post, or false to show it", false},
-                    {"reason", "The reason in up to 280 characters, which hiding requires", false}},
-         .response_description = DONE,
-         .handler = post_hide});
-    out.push_back({.method = "POST",
-                   .path = "/api/admin/reports/dismiss",
-                   .access = api::Access::admin,
-                   .description = "Close the reports of a post without hiding it",
-                   .fields = {POST_FIELD},
-                   .response_description = DONE,
-                   .handler = post_dismiss});
+static void describe(Output& out, const Report& report) {
+    out.type("Report")
+        .field("by", report.reporter)
+        .field("reason", report.reason)
+        .field("atMs", report.at_ms);
+}
+
+static void describe(Output& out, const ModeratedPost& item) {
+    out.type("ReportedPost")
+        .field("post", item.post)
+        .field("reports", item.reports, "The first 50");
+    out.field("reportCount", item.report_count)
+        .field("outcome", api::OneOf{item.outcome, "|hidden|dismissed"});
+    out.field("reason", item.reason, "Why the post is hidden");
+}
+
+void add_moderation_routes(api::Routes& routes) {
+    routes.post("/api/posts/report", Access::user, "reportPost", post_report,
+                "Report a post to the administrators", {.scope = "bonus"});
+    routes.get("/api/admin/reports", Access::admin, "reports", get_reports,
+               "List the posts that were reported or hidden");
+    routes.post(
+        "/api/admin/posts/hide", Access::admin, "hidePost", post_hiding,
+        "Hide a post, which needs a reason, or show it again; its coins stay with the recipients");
+    routes.post("/api/admin/reports/dismiss", Access::admin, "dismissReports", post_dismissal,
+                "Close the reports of a post without hiding it");
 }
 
 }  // namespace otento::social

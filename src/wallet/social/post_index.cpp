@@ -15,7 +15,11 @@ namespace {
 
 /// The most bonuses of each kind of work in one database transaction, for which payments wait.
 constexpr int64_t INDEX_BATCH = 100;
-/// The most bonuses that a request checks for changes. It must exceed the size of a post.
+/// The most batches of new bonuses for which the indexer waits. They cover all requests in
+/// progress.
+constexpr int NEW_BATCHES_MAX = 20;
+/// The most bonuses that are checked for changes while a request waits. It must exceed the size of
+/// a post.
 constexpr int64_t REQUEST_REFRESH_BATCH = 50;
 /// The column `entry` is the block times this number, plus the position. The SQL below repeats it.
 constexpr int64_t POSITIONS_PER_BLOCK = 16'777'216;
@@ -94,7 +98,8 @@ Outcome<IndexState> read_index_state(sql::Database& database) {
                       .first = row.number("first_entry"),
                       .last = row.number("last_entry"),
                       .newest_differs = row.text("newest_entry") != row.text("newest_bonus"),
-                      .lacks_older = !row.text("oldest_entry").empty() && row.number("oldest_entry") < row.number("first_entry"),
+                      .lacks_older = !row.text("oldest_entry").empty() &&
+                                     row.number("oldest_entry") < row.number("first_entry"),
                       .has_refreshes = !row.text("refresh").empty()};
 }
 
@@ -225,8 +230,9 @@ class IndexWriter {
                 finished.push_back({items[i].number("id")});
             } else {
                 // The batch may end inside a post, so the next one starts with that post again.
-                TRY_VOID(database_.run("UPDATE post_refreshes SET done = $2 WHERE id = $1",
-                                       {items[i].number("id"), stored_bonus(rows.back()).post_entry}));
+                TRY_VOID(
+                    database_.run("UPDATE post_refreshes SET done = $2 WHERE id = $1",
+                                  {items[i].number("id"), stored_bonus(rows.back()).post_entry}));
             }
         }
         TRY_VOID(
@@ -245,7 +251,7 @@ class IndexWriter {
         }
         TRY(const auto links, database_.run_each(SELECT_BONUS_LINKS, std::move(transactions)));
         TRY(const auto accounts, database_.run_each(SELECT_KEPT_ACCOUNT, std::move(addresses)));
-        TRY(const payments::Company company, payments::read_company(database_, {}));
+        TRY(const payments::Company company, payments::read_company(database_));
         const cctz::time_zone zone = company.zone();
         for (size_t i = 0; i < bonuses.size(); ++i) {
             IndexedBonus& bonus = bonuses[i];
@@ -342,12 +348,25 @@ Outcome<bool> advance_post_index(sql::Database& database) {
     return run_index_batch(database, {.refreshes = INDEX_BATCH, .older = true});
 }
 
-Outcome<bool> index_new_bonuses(sql::Database& database) {
-    return run_index_batch(database, {});
+Outcome<void> index_new_bonuses(sql::Database& database) {
+    for (int batch = 0; batch < NEW_BATCHES_MAX; ++batch) {
+        TRY(const bool worked, run_index_batch(database, {}));
+        if (!worked) {
+            break;
+        }
+    }
+    return {};
 }
 
 Outcome<bool> update_post_index(sql::Database& database) {
-    return run_index_batch(database, {.refreshes = REQUEST_REFRESH_BATCH});
+    TRY_VOID(run_index_batch(database, {.refreshes = REQUEST_REFRESH_BATCH}));
+    TRY(const IndexState state, read_index_state(database));
+    return bool{state.newest_differs};
+}
+
+Outcome<bool> has_post_refreshes(sql::Database& database) {
+    TRY(const auto rows, database.run("SELECT 1 FROM post_refreshes ORDER BY id LIMIT 1"));
+    return !rows.empty();
 }
 
 Outcome<bool> is_post_index_current(sql::Database& database) {
@@ -355,9 +374,9 @@ Outcome<bool> is_post_index_current(sql::Database& database) {
     return state.current();
 }
 
-Outcome<void> refresh_bonus(sql::Database& database, const std::string& transaction) {
-    TRY_VOID(
-        database.run("INSERT INTO post_refreshes(kind, subject) VALUES ('tx', $1)", {transaction}));
+Outcome<void> refresh_bonus(sql::Database& database, const Hash& transaction) {
+    TRY_VOID(database.run("INSERT INTO post_refreshes(kind, subject) VALUES ('tx', $1)",
+                          {to_hex0x(transaction)}));
     return {};
 }
 

@@ -11,16 +11,18 @@ namespace otento::social {
 
 /// Does one batch of the index's work. Returns true if there was any, so that more may remain.
 [[nodiscard]] Outcome<bool> advance_post_index(sql::Database& database);
-/// Indexes one batch of the latest bonuses, and nothing else. Returns true if there were any.
-[[nodiscard]] Outcome<bool> index_new_bonuses(sql::Database& database);
-/// Indexes recent changes, so that a request sees what preceded it. It does at most one batch and
-/// leaves old entries to advance_post_index(). Returns true if it found any work that is due.
+/// Indexes the latest bonuses, and nothing else.
+[[nodiscard]] Outcome<void> index_new_bonuses(sql::Database& database);
+/// Indexes one batch of the latest bonuses and one of recent changes, and leaves the rest to
+/// advance_post_index(). Returns true if more new bonuses remain.
 [[nodiscard]] Outcome<bool> update_post_index(sql::Database& database);
+/// Returns true if the index lacks a change to a user, a reversal or the time zone.
+[[nodiscard]] Outcome<bool> has_post_refreshes(sql::Database& database);
 /// Returns true if the index has every bonus and every change to users and reversals.
 [[nodiscard]] Outcome<bool> is_post_index_current(sql::Database& database);
 
 /// Makes the index determine a bonus's post again.
-[[nodiscard]] Outcome<void> refresh_bonus(sql::Database& database, const std::string& transaction);
+[[nodiscard]] Outcome<void> refresh_bonus(sql::Database& database, const Hash& transaction);
 /// Makes the other writers of the derived tables wait until the current transaction ends.
 [[nodiscard]] Outcome<void> lock_post_index(sql::Database& database);
 

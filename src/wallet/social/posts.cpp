@@ -116,8 +116,10 @@ Outcome<void> add_reaction_users(sql::Database& database, const User& viewer,
     TRY(const auto own, database.run_each(SELECT_OWN, std::move(own_keys)));
     for (size_t i = 0; i < reactions.size(); ++i) {
         for (const sql::Row& row : names[i]) {
-            reactions[i]->names.push_back(payments::colleague_name(
-                {.name = row.text("name"), .email = row.text("email"), .email_trusted = row.flag("email_trusted")}));
+            reactions[i]->names.push_back(
+                payments::colleague_name({.name = row.text("name"),
+                                          .email = row.text("email"),
+                                          .email_trusted = row.flag("email_trusted")}));
         }
         reactions[i]->mine =
             !std::ranges::all_of(std::span(own).subspan(i * own_ids.size(), own_ids.size()),
@@ -134,17 +136,17 @@ Outcome<void> add_reactions(sql::Database& database, const User& viewer, std::ve
         keys.push_back({post.id});
     }
     TRY(auto coins, read_totals(database, REACTION_TOTALS, ids));
-    TRY(const auto counts,
-        database.run_each(
-            "SELECT emoji, count(*) AS reactions FROM post_reactions WHERE post = $1 GROUP BY emoji",
-            std::move(keys)));
+    TRY(const auto counts, database.run_each("SELECT emoji, count(*) AS reactions FROM "
+                                             "post_reactions WHERE post = $1 GROUP BY emoji",
+                                             std::move(keys)));
     for (size_t i = 0; i < posts.size(); ++i) {
         for (const std::string_view emoji : EMOJI) {
             const auto counted = std::ranges::find_if(
                 counts[i], [&](const sql::Row& row) { return row.text("emoji") == emoji; });
-            Reaction reaction{.emoji = emoji,
-                              .count = counted == counts[i].end() ? 0 : counted->number("reactions"),
-                              .amount = coins[i][std::string(emoji)].amount};
+            Reaction reaction{
+                .emoji = emoji,
+                .count = counted == counts[i].end() ? 0 : counted->number("reactions"),
+                .amount = coins[i][std::string(emoji)].amount};
             if (reaction.count != 0 || !reaction.amount.is_zero()) {
                 posts[i].reactions.push_back(std::move(reaction));
             }
@@ -232,17 +234,6 @@ Outcome<Page<Post>> read_post_feed(sql::Database& database, const User& viewer,
     TRY(out.items, read_posts(database, viewer, ids));
     std::erase_if(out.items, [](const Post& post) { return post.hidden; });
     return out;
-}
-
-Outcome<User> find_person(sql::Database& database, const std::string& id) {
-    TRY(auto user, payments::find_user(database, id));
-    if (user && !user->merged_into.empty()) {
-        TRY(user, payments::find_user(database, std::string(user->merged_into)));
-    }
-    if (!user || id == payments::TREASURY_ID) {
-        return fail(USER_NOT_FOUND, msg::user_not_found());
-    }
-    return *std::move(user);
 }
 
 Outcome<int64_t> parse_cursor(std::string_view text) {

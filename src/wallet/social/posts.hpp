@@ -58,9 +58,6 @@ struct FeedFilter {
 [[nodiscard]] Outcome<Page<Post>> read_post_feed(sql::Database& database, const User& viewer,
                                                  const FeedFilter& filter, const PageRequest& page);
 
-/// Returns the user with this ID or, for a merged duplicate, the account that was kept. Fails with
-/// USER_NOT_FOUND.
-[[nodiscard]] Outcome<User> find_person(sql::Database& database, const std::string& id);
 /// Returns the number in a paging cursor, or the largest number for an empty cursor.
 [[nodiscard]] Outcome<int64_t> parse_cursor(std::string_view text);
 

@@ -83,7 +83,7 @@ Outcome<Recognition> read_recognition(sql::Database& database, const User& perso
     TRY(const auto received, read_totals(database, RECEIVED_TOTALS, {&address, 1}));
     TRY(const auto given, read_totals(database, GIVER_TOTALS, {&address, 1}));
     // Any other category is the giver's own text, which no administrator could hide here.
-    TRY(const payments::Company company, payments::read_company(database, {}));
+    TRY(const payments::Company company, payments::read_company(database));
     Totals by_value = received[0];
     std::erase_if(by_value, [&](const auto& total) {
         return !total.first.empty() &&
@@ -95,7 +95,7 @@ Outcome<Recognition> read_recognition(sql::Database& database, const User& perso
 }
 
 Outcome<Overview> read_overview(sql::Database& database, int64_t months, uint64_t now_ms) {
-    TRY(const payments::Company company, payments::read_company(database, {}));
+    TRY(const payments::Company company, payments::read_company(database));
     const cctz::time_zone zone = company.zone();
     const cctz::civil_month current = month_at(static_cast<int64_t>(now_ms), zone);
     Overview out;

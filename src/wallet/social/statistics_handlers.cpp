@@ -1,7 +1,5 @@
 // Handlers for a user's recognition and the administrators' overview.
 #include <wallet/social/handlers.hpp>
-
-#include <wallet/money/amount.hpp>
 #include <wallet/social/moderation.hpp>
 #include <wallet/social/post_index.hpp>
 #include <wallet/social/statistics.hpp>
@@ -10,107 +8,85 @@
 namespace otento::social {
 namespace {
 
-constexpr uint64_t OVERVIEW_MONTHS_DEFAULT = 6;
-constexpr uint64_t OVERVIEW_MONTHS_MAX = 24;
-
-/// Writes the members of JSON objects that hold counts and amounts.
-struct FigureWriter {
-    jsonrpc::Writer& out;
-    unsigned decimals;
-
-    void count(std::string_view name, int64_t value) const {
-        out.key(name).number(static_cast<uint64_t>(value));
-    }
-    void amount(std::string_view name, const uint256& value) const {
-        out.key(name).string(money::format_amount(value, decimals));
-    }
-    void values(const std::vector<ValueTotal>& all) const {
-        out.key("values").begin_array();
-        for (const ValueTotal& one : all) {
-            out.begin_object().key("value").string(one.value);
-            count("count", one.total.count);
-            amount("amount", one.total.amount);
-            out.end_object();
-        }
-        out.end_array();
-    }
+struct PersonId : api::Input {
+    std::string id = optional("person", "The user's ID; by default your own");
 };
 
-api::HandlerResult get_recognition(api::Request& request) {
-    const std::string id = request.value("person");
-    TRY(const User person, find_person(request.database, id.empty() ? request.caller().id : id));
-    TRY_VOID(catch_up(request.context, request.database));
-    TRY(const Recognition recognition, read_recognition(request.database, person));
-    jsonrpc::Writer out;
-    const FigureWriter figures{out.begin_object(), request.context.coin.decimals};
-    figures.count("receivedCount", recognition.received.count);
-    figures.amount("receivedAmount", recognition.received.amount);
-    figures.count("givenCount", recognition.given_count);
-    figures.values(recognition.values);
-    return api::json(out.end_object().take());
+Outcome<Recognition> get_recognition(Request& request, const PersonId& in) {
+    TRY(const User person,
+        payments::find_owner(request.database, in.id.empty() ? request.caller().id : in.id));
+    TRY_VOID(catch_up(request));
+    return read_recognition(request.database, person);
 }
 
-api::HandlerResult get_overview(api::Request& request) {
+struct Months : api::Input {
+    uint64_t count =
+        number("months", "The number of calendar months; 6 by default", 1, 24).value_or(6);
+};
+struct ShownOverview : Overview {
+    int64_t open_reports = 0;
+    bool catching_up = false;
+};
+
+void describe(Output& out, const ShownOverview& overview) {
+    out.type("Overview").field("users", overview.users).field("circulation", overview.circulation);
+    out.field("openReports", overview.open_reports);
+    out.field("catchingUp", overview.catching_up, "True while the figures are incomplete");
+    out.field("months", overview.months).field("values", overview.values);
+    out.field("departments", overview.departments, "By the giver's current department");
+}
+
+Outcome<ShownOverview> get_overview(Request& request, const Months& in) {
     sql::Database& database = request.database;
-    TRY(const auto months, request.count("months", OVERVIEW_MONTHS_MAX));
-    TRY_VOID(catch_up(request.context, database));
-    TRY(const bool supply_behind, advance_supply(database));
+    TRY_VOID(catch_up(request));
+    TRY(uint64_t changes, count_supply_changes(database));
+    if (changes != 0) {
+        request.context.await_job(SUPPLY_JOB);
+        TRY(changes, count_supply_changes(database));
+    }
     TRY(const bool posts_current, is_post_index_current(database));
     TRY(const int64_t open_reports, count_open_reports(database));
-    TRY(const Overview overview,
-        read_overview(database, static_cast<int64_t>(months.value_or(OVERVIEW_MONTHS_DEFAULT)),
-                      payments::now_ms()));
-    jsonrpc::Writer out;
-    const FigureWriter figures{out.begin_object(), request.context.coin.decimals};
-    figures.count("users", overview.users);
-    figures.amount("circulation", overview.circulation);
-    figures.count("openReports", open_reports);
-    out.key("catchingUp").boolean(supply_behind || !posts_current);
-    out.key("months").begin_array();
-    for (const MonthTotal& month : overview.months) {
-        out.begin_object().key("month").string(month.month);
-        figures.count("givers", month.givers);
-        figures.count("receivers", month.receivers);
-        figures.count("bonuses", month.bonuses.count);
-        figures.amount("amount", month.bonuses.amount);
-        figures.amount("circulation", month.circulation);
-        out.end_object();
-    }
-    out.end_array();
-    figures.values(overview.values);
-    out.key("departments").begin_array();
-    for (const DepartmentTotal& department : overview.departments) {
-        out.begin_object().key("department").string(department.department);
-        figures.count("users", department.users);
-        figures.count("givers", department.givers);
-        figures.count("count", department.given.count);
-        figures.amount("amount", department.given.amount);
-        out.end_object();
-    }
-    return api::json(out.end_array().end_object().take());
+    TRY(Overview overview,
+        read_overview(database, static_cast<int64_t>(in.count), payments::now_ms()));
+    return ShownOverview{std::move(overview), open_reports,
+                         changes >= SUPPLY_BATCH || !posts_current};
 }
 
 }  // namespace
 
-void add_statistics_routes(std::vector<api::Route>& out) {
-    out.push_back({.method = "GET",
-                   .path = "/api/recognition",
-                   .access = api::Access::user,
-                   .description = "Count the bonuses that a user has given and received",
-                   .fields = {{"person", "The user's ID; by default your own", false}},
-                   .response_description = "The totals, and the received bonuses by company value. "
-                                           "Reactions and reversed bonuses do not count.",
-                   .handler = get_recognition});
-    out.push_back(
-        {.method = "GET",
-         .path = "/api/admin/overview",
-         .access = api::Access::admin,
-         .description = "Get the statistics of the latest months",
-         .fields = {{"months", "The number of calendar months: 6 by default, at most 24", false}},
-         .response_description =
-             "Participation and circulation by month, and bonuses by value and by the giver's "
-             "current department. The figures are incomplete while 'catchingUp' is true.",
-         .handler = get_overview});
+static void describe(Output& out, const ValueTotal& one) {
+    out.type("ValueTotal")
+        .field("value", one.value)
+        .field("count", one.total.count)
+        .field("amount", one.total.amount);
+}
+
+static void describe(Output& out, const Recognition& recognition) {
+    out.type("Recognition").field("receivedCount", recognition.received.count);
+    out.field("receivedAmount", recognition.received.amount)
+        .field("givenCount", recognition.given_count);
+    out.field("values", recognition.values, "The received bonuses");
+}
+
+static void describe(Output& out, const MonthTotal& month) {
+    out.type("MonthTotal").field("month", month.month).field("givers", month.givers);
+    out.field("receivers", month.receivers).field("bonuses", month.bonuses.count);
+    out.field("amount", month.bonuses.amount).field("circulation", month.circulation);
+}
+
+static void describe(Output& out, const DepartmentTotal& one) {
+    out.type("DepartmentTotal").field("department", one.department).field("users", one.users);
+    out.field("givers", one.givers)
+        .field("count", one.given.count)
+        .field("amount", one.given.amount);
+}
+
+void add_statistics_routes(api::Routes& routes) {
+    routes.get("/api/recognition", Access::user, "recognition", get_recognition,
+               "Count the bonuses that a user has given and received, without reactions and "
+               "reversed ones");
+    routes.get("/api/admin/overview", Access::admin, "overview", get_overview,
+               "Get the participation and the circulation of the latest months");
 }
 
 }  // namespace otento::social

@@ -13,7 +13,6 @@ namespace {
 
 using payments::EntryType;
 
-constexpr int64_t SUPPLY_BATCH = 1'000;
 constexpr int64_t SLOT_MS = 15 * 60'000;
 
 /// Selects the newest points, and whether the ledger still has the entry of each.
@@ -43,8 +42,9 @@ Outcome<std::vector<sql::Row>> read_supply_changes(sql::Database& database,
         fmt::format("{} UNION ALL {} UNION ALL {} ORDER BY block, position LIMIT $4",
                     part("sender", EntryType::mint), part("sender", EntryType::bonus_mint),
                     part("receiver", EntryType::burn));
-    TRY(auto rows, database.run(SELECT, {to_hex0x(Address{}), last.empty() ? -1 : last[0].number("block"),
-                                         last.empty() ? 0 : last[0].number("position"), SUPPLY_BATCH}));
+    TRY(auto rows,
+        database.run(SELECT, {to_hex0x(Address{}), last.empty() ? -1 : last[0].number("block"),
+                              last.empty() ? 0 : last[0].number("position"), SUPPLY_BATCH}));
     return rows;
 }
 
@@ -81,7 +81,7 @@ Outcome<bool> record_supply(sql::Database& database) {
             points.emplace_back();
         }
         slot = std::max(slot, row.number("at_ms") / SLOT_MS);
-        points.back() = {slot,        row.number("block"), row.number("position"),
+        points.back() = {slot,           row.number("block"), row.number("position"),
                          row.text("tx"), row.number("at_ms"), supply.to_decimal()};
     }
     TRY_VOID(database.write_each(UPSERT_POINT, std::move(points)));
@@ -90,13 +90,19 @@ Outcome<bool> record_supply(sql::Database& database) {
 
 }  // namespace
 
-Outcome<bool> advance_supply(sql::Database& database) {
+Outcome<uint64_t> count_supply_changes(sql::Database& database) {
     TRY(const auto last, database.run(SELECT_POINTS, {int64_t{1}}));
-    if (last.empty() || last[0].flag("valid")) {
-        TRY(const auto changes, read_supply_changes(database, last));
-        if (changes.empty()) {
-            return false;
-        }
+    if (!last.empty() && !last[0].flag("valid")) {
+        return uint64_t{SUPPLY_BATCH};
+    }
+    TRY(const auto changes, read_supply_changes(database, last));
+    return changes.size();
+}
+
+Outcome<bool> advance_supply(sql::Database& database) {
+    TRY(const uint64_t changes, count_supply_changes(database));
+    if (changes == 0) {
+        return false;
     }
     return sql::transact(database, [&]() -> Outcome<bool> {
         TRY_VOID(lock_post_index(database));

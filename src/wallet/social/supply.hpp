@@ -5,6 +5,10 @@
 
 namespace otento::social {
 
+inline constexpr int64_t SUPPLY_BATCH = 1'000;
+
+/// Returns how many mints and burns wait for advance_supply(), up to SUPPLY_BATCH.
+[[nodiscard]] Outcome<uint64_t> count_supply_changes(sql::Database& database);
 /// Records one batch of new mints and burns, or removes records that a ledger restore has undone.
 /// Returns true if more may remain.
 [[nodiscard]] Outcome<bool> advance_supply(sql::Database& database);

@@ -32,8 +32,9 @@ Outcome<std::vector<Totals>> read_totals(sql::Database& database, std::string_vi
     std::vector<Totals> out(found.size());
     for (size_t i = 0; i < found.size(); ++i) {
         for (const sql::Row& row : found[i]) {
-            out[i].emplace_hint(out[i].end(), row.text("name"),
-                                Total{.count = row.number("count"), .amount = row.amount("amount")});
+            out[i].emplace_hint(
+                out[i].end(), row.text("name"),
+                Total{.count = row.number("count"), .amount = row.amount("amount")});
         }
     }
     return out;

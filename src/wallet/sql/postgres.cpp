@@ -384,10 +384,10 @@ class Postgres final : public Database {
         const char* const message = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
         is_read_only_ = is_read_only_ || (code != nullptr && code == READ_ONLY_STATE);
         if (code != nullptr && std::ranges::count(SHARED_SESSION_STATES, code) != 0) {
-            return {.text =
-                        msg::database_pooler()};
+            return {.text = msg::database_pooler()};
         }
-        return {.text = msg::database_error({.cause = message == nullptr ? PQerrorMessage(connection_) : message}),
+        return {.text = msg::database_error(
+                    {.cause = message == nullptr ? PQerrorMessage(connection_) : message}),
                 .already_exists =
                     code != nullptr && std::ranges::count(ALREADY_EXISTS_STATES, code) != 0};
     }
@@ -459,7 +459,7 @@ Result<std::unique_ptr<Database>, std::string> open_postgres(const std::string& 
         return Err("cannot connect to PostgreSQL: " + reason);
     }
     if (const auto configured = out->configure_session(); !configured) {
-        return Err("cannot configure the PostgreSQL session: " + configured.error().text);
+        return Err("cannot configure the PostgreSQL session: " + configured.error().text.english());
     }
     return std::unique_ptr<Database>(std::move(out));
 }

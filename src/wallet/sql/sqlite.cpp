@@ -341,7 +341,7 @@ Result<std::unique_ptr<Database>, std::string> open_sqlite(const std::string& pa
                                                            std::shared_ptr<SqliteWriter> writer) {
     auto own = SqliteConnection::open(path);
     if (!own) {
-        return Err(std::string(own.error().text));
+        return Err(own.error().text.english());
     }
     return std::unique_ptr<Database>(std::make_unique<Sqlite>(*std::move(own), std::move(writer)));
 }

@@ -19,11 +19,10 @@ Cell number_cell(std::string_view stored) {
     double value = 0;
     const auto [end, error] = std::from_chars(stored.data(), stored.data() + stored.size(), value);
     if (error != std::errc() || end != stored.data() + stored.size() || !std::isfinite(value)) {
-        return {.type = Cell::Type::unusable, .text = msg::cell_invalid_number()};
+        return {.type = Cell::Type::unusable, .text = msg::cell_invalid_number().stored()};
     }
     if (std::abs(value) >= INEXACT_NUMBER_MIN) {
-        return {.type = Cell::Type::unusable,
-                .text = msg::cell_too_many_digits()};
+        return {.type = Cell::Type::unusable, .text = msg::cell_too_many_digits().stored()};
     }
     if (value == 0) {
         return {.type = Cell::Type::number, .text = "0"};

@@ -20,8 +20,7 @@ class DelimitedReader {
                     row.cells.push_back({.column = row.field_count, .text = std::move(field)});
                 }
                 if (++row.field_count > COLUMNS_MAX) {
-                    return Err(Problem{
-                        line_, msg::too_many_cells({.max = COLUMNS_MAX})});
+                    return Err(Problem{line_, msg::too_many_cells({.max = COLUMNS_MAX})});
                 }
                 more = offset_ < text_.size() && text_[offset_] == separator_;
             }

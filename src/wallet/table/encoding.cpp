@@ -158,11 +158,10 @@ Result<std::string, Problem> decode_file(std::string_view bytes, std::string_vie
                                ? detect_code_page(bytes)
                                : convert(bytes, encoding == "shift_jis" ? "CP932" : "CP1252");
     if (!converted) {
-        return Err(Problem{
-            .line = unicode.error().line,
-            .text = encoding.empty()
-                        ? msg::encoding_unclear()
-                        : msg::encoding_invalid({.encoding = encoding})});
+        return Err(Problem{.line = unicode.error().line,
+                           .text = encoding.empty()
+                                       ? msg::encoding_unclear()
+                                       : msg::encoding_invalid({.encoding = encoding})});
     }
     return decode_unicode(*converted);
 }

@@ -87,7 +87,7 @@ bool XmlAttributes::is_true(std::string_view name) const {
     return value == "1" || value == "true";
 }
 
-Problem damaged_workbook(std::string_view detail) {
+Problem damaged_workbook(const Message& detail) {
     return {.text = msg::workbook_unreadable({.cause = detail})};
 }
 

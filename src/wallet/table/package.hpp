@@ -53,6 +53,6 @@ class Package {
 };
 
 /// Returns the problem for a workbook that does not follow its format.
-[[nodiscard]] Problem damaged_workbook(std::string_view detail);
+[[nodiscard]] Problem damaged_workbook(const Message& detail);
 
 }  // namespace otento::table

@@ -92,7 +92,8 @@ class RecordCollector {
             columns_[column] = cells[0]->column;
             if (cells.size() > 1) {
                 problem_ = {row.line,
-                            msg::columns_duplicate({.first = trim_cell(cells[0]->text), .second = trim_cell(cells[1]->text)})};
+                            msg::columns_duplicate({.first = trim_cell(cells[0]->text),
+                                                    .second = trim_cell(cells[1]->text)})};
             }
         }
         // Of several optional columns with the same meaning, the first counts.
@@ -111,8 +112,7 @@ class RecordCollector {
             return true;
         }
         if (records_.size() == ROWS_MAX) {
-            problem_ = {row.line,
-                        msg::too_many_rows({.max = ROWS_MAX})};
+            problem_ = {row.line, msg::too_many_rows({.max = ROWS_MAX})};
             return false;
         }
         Record record{.line = row.line};
@@ -127,8 +127,7 @@ class RecordCollector {
         record.is_total = std::ranges::none_of(row.cells, has_email_sign) &&
                           std::ranges::any_of(row.cells, is_total_label, &Cell::text);
         if (has_split_cell(row)) {
-            record.problem =
-                msg::more_cells_than_header();
+            record.problem = msg::more_cells_than_header();
         } else if (row.hidden) {
             record.problem = msg::row_hidden();
         }
@@ -143,9 +142,11 @@ class RecordCollector {
             return {};
         }
         if (cell->type == Cell::Type::unusable || cell->text.size() > CELL_BYTES_MAX) {
-            record.problem = msg::in_column({.cause = cell->type == Cell::Type::unusable
-                    ? cell->text
-                    : msg::cell_too_long({.max = CELL_BYTES_MAX}), .column = trim_cell(cell_in(header_, cell->column)->text)});
+            record.problem =
+                msg::in_column({.cause = cell->type == Cell::Type::unusable
+                                             ? Message::from_stored(cell->text)
+                                             : msg::cell_too_long({.max = CELL_BYTES_MAX}),
+                                .column = trim_cell(cell_in(header_, cell->column)->text)});
             return {};
         }
         std::string out(trim_cell(cell->text));
@@ -197,9 +198,8 @@ class RecordCollector {
 };
 
 Problem missing_header(Layout layout) {
-    return {.text = layout == Layout::payroll
-                        ? msg::payroll_header_required()
-                        : msg::import_header_required()};
+    return {.text = layout == Layout::payroll ? msg::payroll_header_required()
+                                              : msg::import_header_required()};
 }
 
 Result<std::vector<Record>, Problem> read_text_records(const File& file, Layout layout) {
@@ -230,8 +230,8 @@ Result<std::vector<Record>, Problem> read_workbook_records(const File& file, Lay
         TRY_VOID(book.read_sheet(sheet, collector.sink()));
         TRY(std::vector<Record> records, collector.finish());
         if (out && !out->empty() && !records.empty()) {
-            return Err(Problem{
-                .text = msg::sheets_ambiguous({.first = chosen, .second = sheet.name})});
+            return Err(
+                Problem{.text = msg::sheets_ambiguous({.first = chosen, .second = sheet.name})});
         }
         if (collector.has_header() && (!out || out->empty())) {
             out = std::move(records);

@@ -26,7 +26,7 @@ struct Record {
     std::string reading{};     ///< The reading of the name, if a list of employees has it.
     std::string amount{};      ///< The amount, for money::parse_amount(). Only a payroll has it.
     bool is_total = false;     ///< True for a row such as "Total", which names no person.
-    std::string problem{};     ///< The reason why the row cannot be used, or an empty string.
+    Message problem{};         ///< The reason why the row cannot be used, or an empty string.
 };
 
 /// Returns the data rows below the header row. Skips title rows, empty rows, repeated header rows

@@ -51,9 +51,9 @@ TEST(Csv, reads_all_encodings_and_separators) {
 TEST(Csv, keeps_empty_cells_and_names_the_line_of_an_error) {
     EXPECT_EQ(*cells_of("a,,c\n,\nd,"), (money::Table{{"a", "", "c"}, {"d", ""}}));
     EXPECT_TRUE(cells_of("")->empty());
-    EXPECT_EQ(to_string(cells_of("a,b\n\"c,d\n").error()),
+    EXPECT_EQ(with_line(cells_of("a,b\n\"c,d\n").error()),
               "line 2: a quotation mark is never closed");
-    EXPECT_EQ(to_string(cells_of("a\n\"b\"c\n").error()),
+    EXPECT_EQ(with_line(cells_of("a\n\"b\"c\n").error()),
               "line 2: unexpected text after a closing quotation mark");
 }
 

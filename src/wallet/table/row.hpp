@@ -2,6 +2,7 @@
 #pragma once
 
 #include <common/base/result.hpp>
+#include <wallet/messages/ids.hpp>
 
 #include <functional>
 #include <string>
@@ -23,13 +24,13 @@ struct Problem {
     /// The line of a text file or the row of a sheet, counted from 1 as an editor or spreadsheet
     /// shows it. It is 0 if the problem concerns the whole file.
     size_t line = 0;
-    std::string text{};  ///< The cause and the remedy, without the line number.
+    Message text{};  ///< The cause and the remedy, without the line number.
 };
 
 /// Returns the problem as a message such as "line 3: the amount is missing".
-[[nodiscard]] inline std::string to_string(const Problem& problem) {
+[[nodiscard]] inline Message with_line(const Problem& problem) {
     return problem.line == 0 ? problem.text
-                             : "line " + std::to_string(problem.line) + ": " + problem.text;
+                             : msg::in_line({.cause = problem.text, .line = problem.line});
 }
 
 /// One cell that is not empty.
@@ -40,7 +41,8 @@ struct Cell {
 
     size_t column = 0;  ///< The zero-based index of the cell's column.
     Type type = Type::text;
-    std::string text{};  ///< The value in UTF-8 or, for an unusable cell, the reason.
+    std::string
+        text{};  ///< The value in UTF-8 or, for an unusable cell, Message::stored() of the reason.
 };
 
 /// One row of a file.

@@ -81,8 +81,8 @@ class RichText {
     bool in_phonetic_run_ = false;
 };
 
-Cell unusable_cell(std::string reason) {
-    return {.type = Cell::Type::unusable, .text = std::move(reason)};
+Cell unusable_cell(const Message& reason) {
+    return {.type = Cell::Type::unusable, .text = reason.stored()};
 }
 
 }  // namespace
@@ -146,8 +146,7 @@ class Workbook::SheetReader {
         // Libraries that write workbooks do not calculate. They store no result, or a zero.
         if (has_formula &&
             ((value.empty() && type != "str") || (book_.needs_calculation_ && value == "0"))) {
-            return unusable_cell(
-                msg::cell_without_result());
+            return unusable_cell(msg::cell_without_result());
         }
         if (value.empty() || type == "str") {
             return {.text = unescape_cell_text(value)};

@@ -1,82 +1,92 @@
 // Handlers for the allowance schedule and its overrides.
-#include <wallet/treasury/handlers.hpp>
-
 #include <common/base/hex.hpp>
-#include <wallet/money/amount.hpp>
 #include <wallet/payments/employees.hpp>
 #include <wallet/payments/user_text.hpp>
 #include <wallet/treasury/grants.hpp>
+#include <wallet/treasury/handlers.hpp>
 #include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
-
-#include <algorithm>
 
 namespace otento::treasury {
 namespace {
 
-using api::HandlerResult;
-using api::Request;
+constexpr std::string_view INTERVALS = "off|weekly|monthly";
 
-constexpr uint64_t OVERRIDES_PER_PAGE = 20;
-constexpr uint64_t OVERRIDES_PER_PAGE_MAX = 100;
+struct Allowance {
+    uint256 amount{};
+    Interval interval = Interval::off;
+    uint64_t renews_ms = 0;
+};
 
-HandlerResult get_allowance(Request& request) {
+void describe(Output& out, const Allowance& allowance) {
+    out.type("Allowance").field("amount", allowance.amount);
+    out.field("interval", api::OneOf{to_string(allowance.interval), INTERVALS});
+    out.field("renewsMs", allowance.renews_ms, "The next renewal, or 0 if the schedule is off");
+}
+
+Outcome<Allowance> get_allowance(Request& request) {
     const uint64_t now = payments::now_ms();
     TRY(const Schedule schedule, read_schedule(request.database, now));
     TRY(const uint256 amount, allowance_of(request.database, schedule, request.caller().id));
-    jsonrpc::Writer out;
-    out.begin_object();
-    out.key("amount").string(money::format_amount(
-        schedule.interval == Interval::off ? uint256{} : amount, request.context.coin.decimals));
-    out.key("interval").string(to_string(schedule.interval));
-    out.key("renewsMs").number(schedule.next_renewal_ms(now));
-    return api::json(out.end_object().take());
+    return Allowance{schedule.interval == Interval::off ? uint256{} : amount, schedule.interval,
+                     schedule.next_renewal_ms(now)};
 }
 
-/// Writes the fields of the schedule into an open JSON object.
-Outcome<void> write_schedule_fields(jsonrpc::Writer& out, const Request& request) {
+struct ScheduleState {
+    Allowance standard{};
+    Schedule schedule{};
+    Budget budget{};
+    uint64_t pending = 0;
+};
+
+void describe(Output& out, const ScheduleState& state) {
+    describe(out, state.standard);
+    out.type("AllowanceSchedule").field("lastRenewalMs", state.schedule.renewed_ms);
+    out.field("users", state.budget.users).field("total", state.budget.total, "For one period");
+    out.field("pending", state.pending, "The number of users whose allowance is being set");
+    out.field("failure", state.schedule.failure, "Why some of them wait for a retry");
+}
+
+Outcome<ScheduleState> get_schedule(Request& request) {
     const uint64_t now = payments::now_ms();
-    const unsigned decimals = request.context.coin.decimals;
     // The schedule is read first, so a renewal that starts meanwhile is counted in `pending`.
     TRY(const Schedule schedule, read_schedule(request.database, now));
     TRY(const Budget budget, read_budget(request.database, schedule.amount));
     TRY(const uint64_t pending, count_pending_grants(request.database));
-    out.key("interval").string(to_string(schedule.interval));
-    out.key("amount").string(money::format_amount(schedule.amount, decimals));
-    out.key("renewsMs").number(schedule.next_renewal_ms(now));
-    out.key("lastRenewalMs").number(schedule.renewed_ms);
-    out.key("users").number(budget.users);
-    out.key("total").string(money::format_amount(budget.total, decimals));
-    out.key("pending").number(schedule.is_due(now) ? budget.users : pending);
-    out.key("failure").string(schedule.failure);
-    return {};
+    return ScheduleState{{schedule.amount, schedule.interval, schedule.next_renewal_ms(now)},
+                         schedule,
+                         budget,
+                         schedule.is_due(now) ? budget.users : pending};
 }
 
-HandlerResult get_schedule(Request& request) {
-    jsonrpc::Writer out;
-    TRY_VOID(write_schedule_fields(out.begin_object(), request));
-    return api::json(out.end_object().take());
+struct NewSchedule : api::Input {
+    std::optional<Interval> interval =
+        interval_from(choice("interval", "A week starts on Monday", INTERVALS, true));
+    std::optional<uint256> coins =
+        optional_amount("amount", "The default allowance; optional for off");
+};
+struct ChangedSchedule : ScheduleState {};
+
+void describe(Output& out, const ChangedSchedule& changed) {
+    describe(out, static_cast<const ScheduleState&>(changed));
+    out.type("ScheduleChange").field("state", api::OneOf{"done", "done"});
 }
 
-HandlerResult post_schedule(Request& request) {
-    const auto interval = interval_from(request.value("interval"));
-    if (!interval) {
-        return fail(INVALID_REQUEST, "the interval must be off, weekly or monthly");
+using ScheduleOrProposal = api::Sent<ChangedSchedule, api::Progress>;
+
+Outcome<ScheduleOrProposal> post_schedule(Request& request, const NewSchedule& in) {
+    if (!in.coins && in.interval != Interval::off) {
+        return fail(INVALID_AMOUNT, msg::amount_required());
     }
     TRY(const Schedule before, read_schedule(request.database, payments::now_ms()));
-    uint256 amount = before.amount;
-    if (*interval != Interval::off || !request.value("amount").empty()) {
-        TRY(amount, payments::parse_coin_amount(request.context.coin, request.value("amount")));
-    }
-    TRY(const Submission submission, change_schedule(request.admin_context(), *interval, amount));
+    TRY(const Submission submission,
+        change_schedule(request.admin_context(), *in.interval, in.coins.value_or(before.amount)));
     if (!submission.proposal_id.empty()) {
-        return api::respond_to_submission(request, submission);
+        return ScheduleOrProposal(request.send(api::progress_of(submission)));
     }
     request.context.wake_jobs();
-    jsonrpc::Writer out;
-    out.begin_object().key("state").string("done");
-    TRY_VOID(write_schedule_fields(out, request));
-    return api::json(out.end_object().take());
+    TRY(ScheduleState state, get_schedule(request));
+    return ScheduleOrProposal(request.send(ChangedSchedule{std::move(state)}));
 }
 
 /// Returns the override that a cursor names. A cursor is the hexadecimal of "USER DEPARTMENT".
@@ -93,85 +103,60 @@ Outcome<Override> override_at_cursor(const std::string& cursor) {
     return Override{.department = text.substr(space + 1), .user_id = text.substr(0, space)};
 }
 
-HandlerResult get_overrides(Request& request) {
-    TRY(const auto wanted, request.count("limit", OVERRIDES_PER_PAGE_MAX));
-    const size_t limit = wanted.value_or(OVERRIDES_PER_PAGE);
-    TRY(const Override after, override_at_cursor(request.value("after")));
-    TRY(auto overrides, list_overrides(request.database, after, static_cast<int64_t>(limit + 1)));
-    std::string next;
-    if (overrides.size() > limit) {
-        overrides.pop_back();
-        next = to_hex(bytes_of(overrides.back().user_id + " " + overrides.back().department));
-    }
-    jsonrpc::Writer out;
-    out.begin_object().key("items").begin_array();
-    for (const Override& one : overrides) {
-        TRY(const auto user, payments::find_user(request.database, one.user_id));
-        out.begin_object().key("department").string(one.department).key("user");
-        if (user) {
-            api::write_user(out, *user);
-        } else {
-            out.null();
-        }
-        out.key("amount").string(
-            money::format_amount(one.amount.value_or(uint256{}), request.context.coin.decimals));
-        out.end_object();
-    }
-    return api::json(out.end_array().key("next").string(next).end_object().take());
+struct ListedOverride : Override {
+    std::optional<User> user{};
+};
+
+void describe(Output& out, const ListedOverride& one) {
+    out.type("AllowanceOverride").field("department", one.department).field("user", one.user);
+    out.field("amount", one.amount.value_or(uint256{}));
 }
 
-Outcome<Override> read_override(const Request& request) {
-    Override change{.user_id = request.value("user")};
-    TRY(change.department, payments::parse_department(request.value("department")));
-    if (!request.value("amount").empty()) {
-        TRY(change.amount,
-            payments::parse_coin_amount(request.context.coin, request.value("amount")));
+Outcome<payments::Page<ListedOverride>> get_overrides(Request& request, const api::Paging& in) {
+    TRY(const Override after, override_at_cursor(in.after));
+    TRY(auto overrides,
+        list_overrides(request.database, after, static_cast<int64_t>(in.limit + 1)));
+    auto page = payments::page_of(api::views_of<ListedOverride>(std::move(overrides)), in.limit,
+                                  [](const Override& last) {
+                                      return to_hex(bytes_of(last.user_id + " " + last.department));
+                                  });
+    for (ListedOverride& one : page.items) {
+        TRY(one.user, payments::find_user(request.database, one.user_id));
     }
-    return change;
+    return page;
 }
 
-HandlerResult post_override(Request& request) {
-    TRY(const Override change, read_override(request));
+template <bool NEEDS_AMOUNT>
+struct OverrideFields : api::Input {
+    std::string department = optional("department", "The department's name");
+    std::string user = optional("user", "The user's ID, instead of a department");
+    std::optional<uint256> coins =
+        optional_amount("amount", "The allowance, or empty to remove the override", NEEDS_AMOUNT);
+
+    [[nodiscard]] Outcome<Override> parsed() const {
+        TRY(std::string name, payments::parse_department(department));
+        return Override{std::move(name), user, coins};
+    }
+};
+
+Outcome<api::Progress> post_override(Request& request, const OverrideFields<true>& in) {
+    TRY(const Override change, in.parsed());
     TRY(const Submission submission, change_override(request.admin_context(), change));
-    return api::respond_to_submission(request, submission);
+    return api::progress_of(submission);
 }
 
-Outcome<ChangePreview> preview_change(const Request& request) {
-    if (request.value("interval").empty()) {
-        TRY(const Override change, read_override(request));
+struct PreviewFields : OverrideFields<false> {
+    std::optional<Interval> interval = interval_from(
+        choice("interval", "Previews the schedule instead of an override", INTERVALS));
+};
+
+Outcome<ChangePreview> get_change_preview(Request& request, const PreviewFields& in) {
+    if (!in.interval) {
+        TRY(const Override change, in.parsed());
         return preview_override(request.admin_context(), change);
     }
-    const auto interval = interval_from(request.value("interval"));
-    if (!interval) {
-        return fail(INVALID_REQUEST, "the interval must be off, weekly or monthly");
-    }
-    TRY(const uint256 amount,
-        payments::parse_coin_amount(request.context.coin, request.value("amount")));
-    return preview_schedule(request.admin_context(), *interval, amount);
-}
-
-HandlerResult get_change_preview(Request& request) {
-    TRY(const ChangePreview preview, preview_change(request));
-    jsonrpc::Writer out;
-    out.begin_object().key("users").number(preview.users);
-    out.key("total").string(money::format_amount(preview.total, request.context.coin.decimals));
-    out.key("needsApproval").boolean(preview.needs_approval);
-    return api::json(out.end_object().take());
-}
-
-api::Route change_preview_route() {
-    return {.method = "GET",
-            .path = "/api/admin/allowance-preview",
-            .access = api::Access::admin,
-            .description = "Preview a change to the allowance schedule or to an override",
-            .fields = {{"interval", "For the schedule: off, weekly or monthly", false},
-                       {"department", "For an override: the department's name", false},
-                       {"user", "For an override: the user's ID, instead of a department", false},
-                       {"amount", "The allowance, or empty to remove an override", false}},
-            .response_description =
-                "The number of users that the change applies to, their total for one period, and "
-                "whether the change needs approval.",
-            .handler = get_change_preview};
+    return in.coins ? preview_schedule(request.admin_context(), *in.interval, *in.coins)
+                    : fail(INVALID_AMOUNT, msg::amount_required());
 }
 
 Outcome<Submission> carry_out_schedule(Request& request, const payments::AuditRecord& record) {
@@ -182,74 +167,40 @@ Outcome<Submission> carry_out_raises(Request& request, const payments::AuditReco
     return approve_raises(request.admin_context(), record);
 }
 
-HandlerResult respond_to_schedule_approval(Request& request, const Submission& submission) {
+api::Operation respond_and_wake_jobs(const Request& request, const Submission& submission) {
     request.context.wake_jobs();
     return api::respond_to_submission(request, submission);
 }
 
 }  // namespace
 
+static void describe(Output& out, const ChangePreview& preview) {
+    out.type("AllowancePreview")
+        .field("users", preview.users, "The number of users that the change applies to");
+    out.field("total", preview.total, "For one period")
+        .field("needsApproval", preview.needs_approval);
+}
+
 void add_allowance_handlers(api::Feature& out) {
-    out.proposal_kinds.push_back({.name = SCHEDULE_ACTION,
-                                  .carry_out = carry_out_schedule,
-                                  .respond = respond_to_schedule_approval});
-    out.proposal_kinds.push_back({.name = RAISE_ACTION,
-                                  .carry_out = carry_out_raises,
-                                  .respond = respond_to_schedule_approval});
-    out.routes.push_back(
-        {.method = "GET",
-         .path = "/api/allowance",
-         .access = api::Access::user,
-         .description = "Get your bonus allowance for each period, and the time of its renewal",
-         .response_description =
-             "The amount, the interval (off, weekly or monthly) and 'renewsMs', which is 0 if "
-             "the schedule is off. The field 'toGiveAway' of /api/me has what is left.",
-         .handler = get_allowance});
-    out.routes.push_back({.method = "GET",
-                          .path = "/api/admin/allowance-schedule",
-                          .access = api::Access::admin,
-                          .description = "Get the allowance schedule and its progress",
-                          .response_description =
-                              "The interval, the default amount, the next and the last renewal, "
-                              "the number of users and "
-                              "their total for one period. The field 'pending' counts the users "
-                              "whose allowance is being "
-                              "set, and 'failure' says why some wait for a retry.",
-                          .handler = get_schedule});
-    out.routes.push_back(
-        {.method = "POST",
-         .path = "/api/admin/allowance-schedule",
-         .access = api::Access::admin,
-         .description = "Set how often allowances renew, and their default amount",
-         .fields = {{"interval", "off, weekly (each Monday) or monthly"},
-                    {"amount", "The default allowance as a decimal string; optional for off",
-                     false}},
-         .response_description = "The schedule with the state 'done' or, above your approval "
-                                 "limit, a proposal with the state "
-                                 "'proposed'. A changed amount applies from the next renewal.",
-         .handler = post_schedule});
-    out.routes.push_back(
-        {.method = "GET",
-         .path = "/api/admin/allowance-overrides",
-         .access = api::Access::admin,
-         .description = "List the departments and users whose allowance differs from the default",
-         .fields = {{"after", api::USER_CURSOR_FIELD, false},
-                    {"limit", "The number of overrides (default 20, at most 100)", false}},
-         .response_description = "A page of overrides in 'items', and the cursor 'next'.",
-         .handler = get_overrides});
-    out.routes.push_back(
-        {.method = "POST",
-         .path = "/api/admin/allowance-overrides",
-         .access = api::Access::admin,
-         .description = "Set or remove the allowance of a department or a user",
-         .fields = {{"department", "The department's name", false},
-                    {"user", "The user's ID, instead of a department", false},
-                    {"amount",
-                     "The allowance as a decimal string, or empty to remove the override"}},
-         .response_description = "The state 'done' or, above your approval limit, a proposal with "
-                                 "the state 'proposed'.",
-         .handler = post_override});
-    out.routes.push_back(change_preview_route());
+    out.proposal_kinds.push_back({SCHEDULE_ACTION, carry_out_schedule, respond_and_wake_jobs});
+    out.proposal_kinds.push_back({RAISE_ACTION, carry_out_raises, respond_and_wake_jobs});
+    constexpr api::RouteOptions LIMITED{.details =
+                                            "A new amount applies from the next renewal. Above "
+                                            "your approval limit, the response is a proposal.",
+                                        .key = api::Key::optional};
+    api::Routes& routes = out.routes;
+    routes.get("/api/allowance", Access::user, "allowance", get_allowance,
+               "Get your bonus allowance for each period; /api/me has what is left");
+    routes.get("/api/admin/allowance-schedule", Access::admin, "allowanceSchedule", get_schedule,
+               "Get the allowance schedule and its progress");
+    routes.post("/api/admin/allowance-schedule", Access::admin, "setAllowanceSchedule",
+                post_schedule, "Set how often allowances renew, and their default amount", LIMITED);
+    routes.get("/api/admin/allowance-overrides", Access::admin, "allowanceOverrides", get_overrides,
+               "List the departments and users whose allowance differs from the default");
+    routes.post("/api/admin/allowance-overrides", Access::admin, "setAllowanceOverride",
+                post_override, "Set or remove the allowance of a department or a user", LIMITED);
+    routes.get("/api/admin/allowance-preview", Access::admin, "allowancePreview",
+               get_change_preview, "Preview a change to the allowance schedule or to an override");
 }
 
 }  // namespace otento::treasury

@@ -1,6 +1,8 @@
 #include <wallet/treasury/feature.hpp>
 
+#include <wallet/payments/approvals.hpp>
 #include <wallet/treasury/error_codes.hpp>
+#include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/handlers.hpp>
 #include <wallet/treasury/leavers.hpp>
 
@@ -18,6 +20,7 @@ api::Feature feature() {
     api::Feature out{
         .errors = {{ALREADY_REVERSED, 409}, {REVERSAL_NOT_POSSIBLE, 409}, {PROPOSAL_OBSOLETE, 409}},
         .proposal_kinds = {{.name = LEAVER_ACTION, .carry_out = carry_out_leaver}}};
+    payments::on_admin_payment.add(cancel_queued_grants);
     add_allowance_handlers(out);
     add_reversal_handlers(out);
     add_treasury_jobs(out);

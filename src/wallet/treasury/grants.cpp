@@ -108,23 +108,25 @@ Outcome<std::vector<Change>> plan_changes(const Services& services, const Schedu
     std::vector<FirstGrant> first_grants;
     for (size_t i = 0; i < ids.size(); ++i) {
         for (const sql::Row& row : found[i]) {
-            Change change{
-                .user_id = ids[i], .grant = {.address = row.text("address")}, .number = row.number("changes")};
+            Change change{.user_id = ids[i],
+                          .grant = {.address = row.text("address")},
+                          .number = row.number("changes")};
             const bool was_granted = row.number("first_day") == day;
             const bool was_revoked = row.flag("revoked");
             if (row.flag("unconfirmed")) {
                 busy.push_back(ids[i]);
             } else if (row.number("active") == 0) {
                 out.push_back(std::move(change));
-            } else if (is_running && (!was_granted || (was_revoked && row.number("expired_day") != day))) {
+            } else if (is_running &&
+                       (!was_granted || (was_revoked && row.number("expired_day") != day))) {
                 const std::string amount = row.text(was_granted ? "amount" : "wanted");
                 change.grant.first_day = day;
                 change.value = change.grant.amount =
                     amount.empty() ? schedule.amount : stored_amount(amount);
                 if (!was_granted) {
                     // A user who returns in a later period counts like one who joins.
-                    first_grants.push_back({ids[i], change.value,
-                                            was_revoked ? uint256{} : row.amount("amount")});
+                    first_grants.push_back(
+                        {ids[i], change.value, was_revoked ? uint256{} : row.amount("amount")});
                 }
                 out.push_back(std::move(change));
             }
@@ -147,7 +149,8 @@ Outcome<void> subtract_given(sql::Database& database, const Schedule& schedule,
     }
     sql::Executions keys;
     for (const Change& change : changes) {
-        keys.push_back({change.grant.address, start[0].number("block"), start[0].number("log_index")});
+        keys.push_back(
+            {change.grant.address, start[0].number("block"), start[0].number("log_index")});
     }
     static const std::string QUERY = fmt::format(SELECT_GIVEN, payments::ENTRY_TYPE,
                                                  static_cast<int>(payments::EntryType::bonus));
@@ -220,7 +223,7 @@ Outcome<void> retry_batch(const Services& services, Schedule& schedule, const sq
         keys.push_back({id});
     }
     TRY_VOID(services.database.write_each(UNDO_GRANT, std::move(keys)));
-    schedule.failure = batch.text("failure");
+    schedule.failure = batch.message("failure");
     schedule.retry_ms = services.now_ms + ALLOWANCE_RETRY_MS;
     return queue_users(services.database, users, Waiting::for_retry);
 }
@@ -289,12 +292,28 @@ Outcome<bool> finish_batches(const Services& services, Schedule& schedule) {
         } else if (batch.text("category") != REVOCATION_LABEL) {
             TRY_VOID(announce_batch(database, schedule, batch));
         }
-        TRY_VOID(database.run("DELETE FROM allowance_batches WHERE payment = $1", {batch.text("payment")}));
+        TRY_VOID(database.run("DELETE FROM allowance_batches WHERE payment = $1",
+                              {batch.text("payment")}));
     }
     if (!batches.empty()) {
         TRY_VOID(database.run("UPDATE allowance_queue SET waiting = 0 WHERE waiting = 1"));
     }
     return !batches.empty();
+}
+
+Outcome<void> cancel_queued_grants(sql::Database& database,
+                                   const payments::PaymentRequest& request) {
+    if (request.kind == payments::Kind::period) {
+        TRY_VOID(database.run("DELETE FROM allowance_queue"));
+    } else if (request.kind == payments::Kind::grant) {
+        sql::Executions ids;
+        for (const std::string& id : request.users) {
+            ids.push_back({id});
+        }
+        TRY_VOID(
+            database.write_each("DELETE FROM allowance_queue WHERE person = $1", std::move(ids)));
+    }
+    return {};
 }
 
 Outcome<uint64_t> count_pending_grants(sql::Database& database) {

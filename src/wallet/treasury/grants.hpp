@@ -37,6 +37,11 @@ struct Grant {
 /// finished.
 [[nodiscard]] Outcome<bool> finish_batches(const Services& services, Schedule& schedule);
 
+/// Cancels the scheduled grants that are still queued and that would undo an administrator's own
+/// allowance or new period.
+[[nodiscard]] Outcome<void> cancel_queued_grants(sql::Database& database,
+                                                 const payments::PaymentRequest& request);
+
 /// Returns the number of users whose allowance is queued or not confirmed yet.
 [[nodiscard]] Outcome<uint64_t> count_pending_grants(sql::Database& database);
 

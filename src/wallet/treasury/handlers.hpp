@@ -6,6 +6,10 @@
 
 namespace otento::treasury {
 
+using api::Access;
+using api::Output;
+using api::Request;
+
 /// Adds the routes and the proposal kind of the allowance schedule.
 void add_allowance_handlers(api::Feature& out);
 /// Adds the routes and the proposal kind of reversals.

@@ -49,9 +49,7 @@ Outcome<bool> run_with_index(api::Context& context, sql::Database& database) {
 Outcome<void> remind_page(api::Context& context, const ReminderPage& page) {
     std::vector<Bytes> calls;
     std::ranges::transform(page.addresses, std::back_inserter(calls), coin::bonus_allowance);
-    TRY(const auto left, with_code(CHAIN_UNAVAILABLE, context.with_node([&](coin::NodeClient& node) {
-            return node.call(context.coin.contract, calls);
-        })));
+    TRY(const auto left, context.call_coin(calls));
     TRY(const auto lease, context.database_pool.acquire());
     return record_reminders(*lease, page, left);
 }

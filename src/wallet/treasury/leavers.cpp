@@ -81,7 +81,8 @@ Outcome<payments::Action> leaver_action(const AdminContext& context, const Leave
         .user_id = leaver.user_id,
         .amount = amount,
         .recipients = 1,
-        .description = msg::burn_leaver_balance({.amount = with_symbol(context.coin, amount), .user = user}),
+        .description =
+            msg::burn_leaver_balance({.amount = with_symbol(context.coin, amount), .user = user}),
         .details = {{"key", leaver.key}, {"attempts", std::to_string(leaver.attempts)}}};
 }
 
@@ -118,7 +119,7 @@ Outcome<void> burn_for_leaver(const Services& services, Leaver leaver,
     leaver.payment_id = created ? created->front().id : "";
     const payments::AdminOperation operation{.amount = request.amount,
                                              .payment_id = leaver.payment_id,
-                                             .failure = created ? "" : created.error().text};
+                                             .failure = created ? Message() : created.error().text};
     record.operations = {&operation, 1};
     TRY_VOID(payments::record_action(context, record));
     return created ? postpone_leaver(services, leaver, LEAVER_POLL_MS)
@@ -130,8 +131,7 @@ Outcome<void> settle_leaver(const Services& services, const Leaver& leaver,
     sql::Database& database = services.database;
     const AdminContext context = services.as_wallet();
     TRY(const auto user, payments::find_user(database, leaver.user_id));
-    if (company.leaver_balance != payments::LeaverBalance::burn || !user || user->active ||
-        !user->merged_into.empty()) {
+    if (company.leaver_balance != "burn" || !user || user->active || !user->merged_into.empty()) {
         return forget_leaver(database, leaver);
     }
     const uint64_t grace_ms = company.leaver_grace_days * 86'400'000;
@@ -187,16 +187,17 @@ Outcome<Progress> settle_leavers(const Services& services) {
         for (const sql::Row& row : returned) {
             TRY_VOID(payments::withdraw_proposal(services.as_wallet(), row.text()));
         }
-        TRY(const payments::Company company, payments::read_company(database, services.coin));
+        TRY(const payments::Company company, payments::read_company(database));
         TRY(const auto rows, database.run(SELECT_DUE_LEAVERS, due_leaver_values(services.now_ms)));
         for (const sql::Row& row : rows) {
-            TRY_VOID(settle_leaver(services,
-                                   {.user_id = row.text("person"),
-                                    .key = fmt::format("leaver {} {}", row.text("person"), row.number("at_ms")),
-                                    .attempts = row.number("attempts"),
-                                    .payment_id = row.text("payment"),
-                                    .left_ms = row.natural("at_ms")},
-                                   company));
+            TRY_VOID(settle_leaver(
+                services,
+                {.user_id = row.text("person"),
+                 .key = fmt::format("leaver {} {}", row.text("person"), row.number("at_ms")),
+                 .attempts = row.number("attempts"),
+                 .payment_id = row.text("payment"),
+                 .left_ms = row.natural("at_ms")},
+                company));
         }
         return Progress{.more = std::ssize(rows) == LEAVERS_PER_RUN};
     });

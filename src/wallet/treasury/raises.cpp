@@ -11,7 +11,6 @@
 namespace otento::treasury {
 namespace {
 
-
 /// The most users that the description of a raise names.
 constexpr size_t NAMED_USERS_MAX = 5;
 
@@ -43,7 +42,11 @@ Outcome<payments::Action> raise_action(const AdminContext& context, std::span<co
             TRY(names.emplace_back(), payments::user_label(context.database, raise.user_id));
         }
     }
-    out.description = msg::raise_allowances({.amount = with_symbol(context.coin, out.amount), .count = raises.size(), .users = fmt::format("{}{}", fmt::join(names, ", "), names.size() < raises.size() ? ", …" : "")});
+    out.description =
+        msg::raise_allowances({.amount = with_symbol(context.coin, out.amount),
+                               .count = raises.size(),
+                               .users = fmt::format("{}{}", fmt::join(names, ", "),
+                                                    names.size() < raises.size() ? ", …" : "")});
     return out;
 }
 

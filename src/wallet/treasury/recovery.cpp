@@ -125,8 +125,7 @@ Outcome<void> recover_allowances(const Services& services, Schedule& schedule) {
         const auto transaction = types::decode_transaction(raw).value_or(types::Transaction{});
         const LostTransaction lost{
             .raw = std::move(raw),
-            .call = {.sender = row.address("sender"),
-                     .data = transaction.data},
+            .call = {.sender = row.address("sender"), .data = transaction.data},
             .nonce = static_cast<int64_t>(transaction.nonce),
             .block = row.number("block"),
             .log_index = row.number("log_index")};

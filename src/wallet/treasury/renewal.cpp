@@ -76,9 +76,8 @@ Outcome<Progress> renew(const Services& services, Schedule& schedule) {
     TRY_VOID(queue_all_users(services.database));
     const payments::AdminOperation operation{.payment_id = schedule.payment};
     TRY_VOID(payments::record_action(
-        context,
-        {.action = {.kind = RENEWAL_ACTION, .description = msg::renew_allowances()},
-         .operations = {&operation, 1}}));
+        context, {.action = {.kind = RENEWAL_ACTION, .description = msg::renew_allowances()},
+                  .operations = {&operation, 1}}));
     return Progress{.awaited = schedule.payment};
 }
 
@@ -129,7 +128,7 @@ Outcome<Progress> take_allowance_step(const Services& services, AllowanceState& 
         TRY_VOID(update_raise_proposals(services));
     }
     if (!state.has_retries && !state.has_batches && !schedule.is_due(services.now_ms)) {
-        schedule.failure.clear();
+        schedule.failure = {};
     }
     return Progress{.more = finished};
 }

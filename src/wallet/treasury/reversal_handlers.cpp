@@ -1,95 +1,64 @@
 // Handlers that preview and carry out reversals.
-#include <wallet/treasury/handlers.hpp>
-
-#include <wallet/money/amount.hpp>
-#include <wallet/payments/approval_limit.hpp>
 #include <wallet/payments/user_text.hpp>
+#include <wallet/treasury/handlers.hpp>
 #include <wallet/treasury/reversals.hpp>
 
 namespace otento::treasury {
 namespace {
 
-using api::HandlerResult;
-using api::Request;
-using payments::Payment;
+struct Transaction : api::Input {
+    std::string hash = required("transaction", "The transaction's hash");
+};
+struct Preview : Reversal {
+    bool needs_approval = false;
+};
 
-void write_party(jsonrpc::Writer& out, const std::optional<User>& user) {
-    if (user) {
-        api::write_user(out, *user);
-    } else {
-        out.null();
-    }
+void describe(Output& out, const Preview& preview) {
+    out.type("Reversal").field("kind", api::OneOf{preview.kind, "bonus|transfer|mint|burn"});
+    out.field("from", preview.from).field("to", preview.to).field("amount", preview.amount);
+    out.field("possible", !preview.problem)
+        .field("problem", preview.problem ? preview.problem->text : Message());
+    out.field("needsApproval", preview.needs_approval).field("reversed", preview.reversed);
 }
 
-HandlerResult get_reversal(Request& request) {
-    TRY(const Reversal reversal,
-        preview_reversal(request.admin_context(), request.value("transaction")));
+Outcome<Preview> get_reversal(Request& request, const Transaction& in) {
+    TRY(const Reversal reversal, preview_reversal(request.admin_context(), in.hash));
     TRY(const auto clearance,
         payments::clear_supply_change(request.admin_context(), reversal.amount));
-    jsonrpc::Writer out;
-    out.begin_object().key("kind").string(reversal.kind);
-    write_party(out.key("from"), reversal.from);
-    write_party(out.key("to"), reversal.to);
-    out.key("amount").string(money::format_amount(reversal.amount, request.context.coin.decimals));
-    out.key("possible").boolean(!reversal.problem);
-    out.key("problem").string(reversal.problem ? reversal.problem->text : "");
-    out.key("needsApproval")
-        .boolean(!reversal.problem && clearance == payments::Clearance::proposal);
-    out.key("reversed").boolean(reversal.reversed);
-    return api::json(out.end_object().take());
+    return Preview{reversal, !reversal.problem && clearance == payments::Clearance::proposal};
 }
 
-net::HttpResponse reversal_response(Payment::State state, std::string_view failure) {
-    jsonrpc::Writer out;
-    out.begin_object().key("state").string(to_string(state)).key("failure").string(failure);
-    net::HttpResponse response = api::json(out.end_object().take());
-    response.status = state == Payment::State::sending ? 202 : 200;
-    return response;
-}
-
-/// Returns the state of a pending payment, or else of a failed one, or else 'done'.
-Outcome<net::HttpResponse> reversals_response(sql::Database& database,
-                                              const std::vector<std::string>& payment_ids) {
-    Payment shown{.state = Payment::State::done};
-    for (const std::string& id : payment_ids) {
-        TRY(const auto found, payments::find_payment(database, id));
-        const Payment payment = found.value_or(Payment{});
-        if (payment.state == Payment::State::sending) {
-            return reversal_response(payment.state, payment.failure);
-        }
-        shown = payment.state == Payment::State::failed ? payment : shown;
-    }
-    // A client that reads the history next must find the transactions marked as reversed.
-    TRY_VOID(update_reversals(database));
-    return reversal_response(shown.state, shown.failure);
-}
-
-HandlerResult respond_to_reversal(Request& request, const Submission& submission) {
+api::Sent<api::Progress> respond_to_reversal(const Request& request, const Submission& submission) {
     if (submission.payment_ids.empty()) {
-        return api::respond_to_submission(request, submission);
+        return request.send(api::progress_of(submission));
     }
-    auto poll = [ids = submission.payment_ids, respond = request.respond](sql::Database& database,
-                                                                          bool timed_out) {
-        auto response = reversals_response(database, ids);
-        if (response && response->status == 202 && !timed_out) {
-            return false;
-        }
-        respond(response ? *std::move(response) : api::error_response(response.error()));
-        return true;
-    };
-    request.context.defer(api::PAYMENT_WAIT_MS, std::move(poll));
-    return std::optional<net::HttpResponse>{};
+    return request.await<api::Progress>(
+        [ids = submission.payment_ids, &outbox = request.context.outbox](
+            sql::Database& database) mutable -> Outcome<api::Progress> {
+            TRY(const payments::Payment payment, api::read_deciding_payment(database, ids));
+            // A client that reads the history next must find the transactions marked as reversed.
+            TRY_VOID(update_reversals(database));
+            return api::progress_of({&payment, 1}, outbox);
+        });
 }
 
-HandlerResult post_reversals(Request& request) {
+struct ReversalFields : api::Input {
+    std::vector<std::string> transactions =
+        list("transactions", "The hashes of up to 20 transactions");
+    std::string reason{payments::trim_spaces(
+        required("reason", "The reason, which both users see, in up to 280 characters"))};
+};
+
+Outcome<api::Sent<api::Progress>> post_reversals(Request& request, const ReversalFields& in) {
     TRY_VOID(require_current_index(request.context, request.database));
     const auto submission =
-        reverse_transactions(request.admin_context(), request.list,
-                             std::string(payments::trim_spaces(request.value("reason"))));
-    if (!submission && submission.error().code == SIGNING_POLICY_VIOLATION) {
-        return reversal_response(Payment::State::failed, submission.error().text);
+        reverse_transactions(request.admin_context(), in.transactions, in.reason);
+    if (!submission && submission.error().code != SIGNING_POLICY_VIOLATION) {
+        return Err(submission.error());
     }
-    return submission ? respond_to_reversal(request, *submission) : Err(submission.error());
+    return submission
+               ? respond_to_reversal(request, *submission)
+               : request.send(api::Progress{.state = "failed", .failure = submission.error().text});
 }
 
 Outcome<Submission> carry_out_reversal(Request& request, const payments::AuditRecord& record) {
@@ -101,31 +70,17 @@ Outcome<Submission> carry_out_reversal(Request& request, const payments::AuditRe
 
 void add_reversal_handlers(api::Feature& out) {
     out.proposal_kinds.push_back(
-        {.name = REVERSAL_ACTION, .carry_out = carry_out_reversal, .respond = respond_to_reversal});
-    out.routes.push_back(
-        {.method = "GET",
-         .path = "/api/admin/reversal",
-         .access = api::Access::admin,
-         .description = "Preview the reversal of a bonus or transfer",
-         .fields = {{"transaction", "The transaction's hash"}},
-         .response_description =
-             "The transaction's kind, users and amount, whether it is reversed, and whether a "
-             "reversal "
-             "is possible and needs approval. The field 'problem' says why it is not possible.",
-         .handler = get_reversal});
-    out.routes.push_back(
-        {.method = "POST",
-         .path = "/api/admin/reversals",
-         .access = api::Access::admin,
-         .description = "Reverse bonuses or transfers: burn the coins of a bonus, or return those "
-                        "of a transfer",
-         .fields = {{"transactions", "The hashes of up to 20 transactions", true, true},
-                    {"reason", "The reason, which both users see, in up to 280 characters"}},
-         .response_description =
-             "The state (sending, done or failed) and 'failure' or, above your approval limit, a "
-             "proposal "
-             "with the state 'proposed'. The request needs an Idempotency-Key header.",
-         .handler = post_reversals});
+        {REVERSAL_ACTION, carry_out_reversal,
+         [](const Request& request, const Submission& submission) -> api::Operation {
+             return respond_to_reversal(request, submission);
+         }});
+    out.routes.get("/api/admin/reversal", Access::admin, "reversal", get_reversal,
+                   "Preview the reversal of a bonus or transfer");
+    out.routes.post(
+        "/api/admin/reversals", Access::admin, "reverse", post_reversals,
+        "Reverse bonuses or transfers: burn the coins of a bonus, or return those of a transfer",
+        {.details = "Above your approval limit, the response is a proposal.",
+         .key = api::Key::required});
 }
 
 }  // namespace otento::treasury

@@ -54,7 +54,8 @@ Outcome<std::optional<User>> owner_of_address(sql::Database& database, const std
     if (rows.empty() || rows[0].text("id") == payments::TREASURY_ID) {
         return std::optional<User>{};
     }
-    return payments::find_user(database, rows[0].text(rows[0].text("merged_into").empty() ? 0 : 1));
+    return payments::find_user(
+        database, rows[0].text(rows[0].text("merged_into").empty() ? "id" : "merged_into"));
 }
 
 /// Returns a key for the payment in a row of SELECT_REVERSIBLE_ENTRY, which users cannot predict.
@@ -63,7 +64,8 @@ std::string identify_original(const AdminContext& context, const std::string& tr
                               const sql::Row& entry) {
     const Bytes raw = from_hex(entry.text("raw")).value_or(Bytes{});
     const Bytes data = types::decode_transaction(raw).value_or(types::Transaction{}).data;
-    const size_t plain_bytes = entry.text("kind") == "bonus" ? PLAIN_BONUS_BYTES : 4 + 2 * Hash::SIZE;
+    const size_t plain_bytes =
+        entry.text("kind") == "bonus" ? PLAIN_BONUS_BYTES : 4 + 2 * Hash::SIZE;
     const std::string identity =
         data.size() > plain_bytes ? payments::reference_in(data) : transaction;
     return to_hex(crypto::keccak256(bytes_of(fmt::format(
@@ -96,7 +98,8 @@ Outcome<bool> is_reversal_lost(const AdminContext& context, const Reversal& reve
 
 Error lacks_coins(const AdminContext& context, const Reversal& reversal, const uint256& available) {
     return Error(REVERSAL_NOT_POSSIBLE,
-                 msg::reversal_lacks_funds({.left = with_symbol(context.coin, available), .needed = with_symbol(context.coin, reversal.amount)}));
+                 msg::reversal_lacks_funds({.left = with_symbol(context.coin, available),
+                                            .needed = with_symbol(context.coin, reversal.amount)}));
 }
 
 /// Sets the fields that depend on earlier attempts and on the two accounts.
@@ -116,12 +119,9 @@ Outcome<void> check_reversal(const AdminContext& context, Reversal& out) {
     if (out.reversed) {
         out.problem = Error(ALREADY_REVERSED, msg::already_reversed());
     } else if (out.kind == "transfer" && out.from->id == out.to->id) {
-        out.problem =
-            Error(REVERSAL_NOT_POSSIBLE, msg::reversal_same_user());
+        out.problem = Error(REVERSAL_NOT_POSSIBLE, msg::reversal_same_user());
     } else if (out.kind == "transfer" && !out.from->active) {
-        out.problem =
-            Error(REVERSAL_NOT_POSSIBLE,
-                  msg::reversal_sender_disabled());
+        out.problem = Error(REVERSAL_NOT_POSSIBLE, msg::reversal_sender_disabled());
     } else if (available < out.amount) {
         out.problem = lacks_coins(context, out, available);
     }
@@ -177,7 +177,8 @@ Outcome<payments::Action> reversal_action(const AdminContext& context,
     }
     const std::string amount = with_symbol(context.coin, out.amount);
     if (reversals.size() != 1) {
-        const std::string summary = msg::reverse_payments({.amount = amount, .count = reversals.size(), .reason = reason});
+        const Message summary =
+            msg::reverse_payments({.amount = amount, .count = reversals.size(), .reason = reason});
         TRY(out.description, payments::with_user_labels(context.database, summary, parties));
         return out;
     }
@@ -256,13 +257,14 @@ Outcome<Reversal> preview_reversal(const AdminContext& context, std::string_view
         return fail(TRANSACTION_NOT_FOUND, msg::transaction_not_found());
     }
     const sql::Row& entry = entries[0];
-    out.kind = entry.text("sender") == NOBODY ? "mint" : entry.text("receiver") == NOBODY ? "burn" : entry.text("kind");
+    out.kind = entry.text("sender") == NOBODY     ? "mint"
+               : entry.text("receiver") == NOBODY ? "burn"
+                                                  : entry.text("kind");
     out.amount = entry.amount("amount");
     TRY(out.from, owner_of_address(context.database, entry.text("sender")));
     TRY(out.to, owner_of_address(context.database, entry.text("receiver")));
     if (!out.from || !out.to || entries.size() != 1 || out.amount.is_zero()) {
-        out.problem = Error(REVERSAL_NOT_POSSIBLE,
-                            msg::reversal_wrong_kind());
+        out.problem = Error(REVERSAL_NOT_POSSIBLE, msg::reversal_wrong_kind());
     } else if (out.kind == "transfer" && entry.text("category") == payments::REVERSAL_CATEGORY) {
         out.problem = Error(REVERSAL_NOT_POSSIBLE, msg::transaction_is_reversal());
     } else {

@@ -76,17 +76,18 @@ Outcome<sql::Row> read_schedule_row(sql::Database& database, std::string_view ot
 }
 
 Schedule schedule_from_row(const sql::Row& row, uint64_t now_ms) {
-    Schedule out{.interval = interval_from(row.text("frequency")).value_or(Interval::off),
-                 .amount = row.amount("amount"),
-                 .period = {.first_day = row.number("first_day"), .renewal_day = row.number("renewal_day")},
-                 .renews_ms = row.natural("renews_ms"),
-                 .time_zone = row.text("company_zone"),
-                 .zone_changed = row.text("time_zone") != row.text("company_zone"),
-                 .renewed_ms = row.natural("renewed_ms"),
-                 .renewals = row.number("renewals"),
-                 .payment = row.text("payment"),
-                 .failure = row.text("failure"),
-                 .retry_ms = row.natural("retry_ms")};
+    Schedule out{
+        .interval = interval_from(row.text("frequency")).value_or(Interval::off),
+        .amount = row.amount("amount"),
+        .period = {.first_day = row.number("first_day"), .renewal_day = row.number("renewal_day")},
+        .renews_ms = row.natural("renews_ms"),
+        .time_zone = row.text("company_zone"),
+        .zone_changed = row.text("time_zone") != row.text("company_zone"),
+        .renewed_ms = row.natural("renewed_ms"),
+        .renewals = row.number("renewals"),
+        .payment = row.text("payment"),
+        .failure = row.message("failure"),
+        .retry_ms = row.natural("retry_ms")};
     if (out.zone_changed && now_ms < out.renews_ms) {
         // If the new zone's midnight has passed, the old one applies, so the change renews nothing.
         const uint64_t moved_ms = midnight_ms(out.period.renewal_day, out.zone());
@@ -107,7 +108,7 @@ Outcome<void> write_schedule(sql::Database& database, const Schedule& schedule) 
          schedule.period.first_day, schedule.period.renewal_day,
          static_cast<int64_t>(schedule.renews_ms), schedule.time_zone,
          static_cast<int64_t>(schedule.renewed_ms), schedule.renewals, schedule.payment,
-         schedule.failure, static_cast<int64_t>(schedule.retry_ms)}));
+         schedule.failure.stored(), static_cast<int64_t>(schedule.retry_ms)}));
     return {};
 }
 
@@ -123,8 +124,7 @@ Outcome<uint256> allowance_of(sql::Database& database, const Schedule& schedule,
     static const std::string QUERY =
         fmt::format("SELECT {} FROM people p WHERE p.id = $1", USER_OVERRIDE);
     TRY(const auto rows, database.run(QUERY, {user_id}));
-    return rows.empty() || rows[0].text().empty() ? schedule.amount
-                                                   : rows[0].amount();
+    return rows.empty() || rows[0].text().empty() ? schedule.amount : rows[0].amount();
 }
 
 Outcome<Budget> read_budget(sql::Database& database, const uint256& amount) {
@@ -132,13 +132,13 @@ Outcome<Budget> read_budget(sql::Database& database, const uint256& amount) {
     Budget out;
     for (const sql::Row& row : rows) {
         const auto count = row.natural("users");
-        const uint256 shared = row.text("shared_amount").empty() ? amount : row.amount("shared_amount");
+        const uint256 shared =
+            row.text("shared_amount").empty() ? amount : row.amount("shared_amount");
         if (row.text("own_amount").empty()) {
             out.users += count;
             out.total = out.total + shared * uint256(count);
         } else {
-            out.total =
-                out.total + (row.amount("own_amount") - shared) * uint256(count);
+            out.total = out.total + (row.amount("own_amount") - shared) * uint256(count);
         }
     }
     // The treasury account was counted as a user without a department.

@@ -23,7 +23,7 @@ struct Schedule {
     uint64_t renewed_ms = 0;  ///< The time of the latest renewal.
     int64_t renewals = 0;     ///< The number of attempts to start a period.
     std::string payment{};    ///< The ID of the payment that started `period`.
-    std::string failure{};    ///< Why a renewal, grant or revocation waits for a retry, or empty.
+    Message failure{};        ///< Why a renewal, grant or revocation waits for a retry, or empty.
     uint64_t retry_ms = 0;    ///< The time of that retry.
 
     [[nodiscard]] cctz::time_zone zone() const;

@@ -114,10 +114,11 @@ Outcome<uint256> override_or(sql::Database& database, const Override& key, const
     return rows.empty() ? other : rows[0].amount();
 }
 
-Outcome<std::string> describe_override(const AdminContext& context, const Override& change) {
+Outcome<Message> describe_override(const AdminContext& context, const Override& change) {
     const std::string amount = with_symbol(context.coin, change.amount.value_or(uint256{}));
     if (change.user_id.empty()) {
-        return change.amount ? msg::set_department_allowance({.amount = amount, .department = change.department})
+        return change.amount ? msg::set_department_allowance(
+                                   {.amount = amount, .department = change.department})
                              : msg::remove_department_allowance({.department = change.department});
     }
     TRY(const std::string user, payments::user_label(context.database, change.user_id));
@@ -152,13 +153,12 @@ Outcome<uint256> complete_override(const AdminContext& context, const Override& 
     return after * uint256(action.recipients);
 }
 
-std::string describe_schedule(Interval interval, const std::string& amount) {
+Message describe_schedule(Interval interval, const std::string& amount) {
     if (interval == Interval::off) {
         return msg::schedule_off();
     }
-    return interval == Interval::weekly
-               ? msg::schedule_weekly({.amount = amount})
-               : msg::schedule_monthly({.amount = amount});
+    return interval == Interval::weekly ? msg::schedule_weekly({.amount = amount})
+                                        : msg::schedule_monthly({.amount = amount});
 }
 
 Outcome<uint256> complete_schedule(const AdminContext& context, Interval interval,

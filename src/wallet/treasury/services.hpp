@@ -6,8 +6,10 @@
 namespace otento::treasury {
 
 using payments::AdminContext;
+using payments::read_available;
 using payments::Submission;
 using payments::User;
+using payments::with_symbol;
 
 /// What one run of a background job works with. The objects must outlive it.
 struct Services {
@@ -28,11 +30,6 @@ struct Progress {
     std::string awaited{};
 };
 
-/// Returns an amount with the coin's symbol, such as "12.50 SUN".
-[[nodiscard]] std::string with_symbol(const payments::Coin& coin, const uint256& amount);
 /// Returns the words of a text that single spaces separate.
 [[nodiscard]] std::vector<std::string> split_words(std::string_view text);
-/// Returns the indexed balance of a user's account, less its pending transfers and burns.
-[[nodiscard]] Outcome<uint256> read_available(sql::Database& database, const User& user);
-
 }  // namespace otento::treasury

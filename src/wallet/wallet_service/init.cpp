@@ -17,7 +17,6 @@
 namespace otento::wallet_service {
 namespace {
 
-
 constexpr uint64_t DEPLOYMENT_GAS = 5'000'000;
 constexpr int DEPLOYMENT_TIMEOUT_S = 60;
 constexpr uint32_t RECEIPT_POLL_MS = 50;
@@ -51,7 +50,7 @@ class CoinDeployer {
         TRY(const std::string first,
             with_message(payments::init_metadata(database_, payments::FIRST_MASTER_KEY_KEY, own)));
         if (first != own) {
-            return Err(payments::master_key_mismatch().text);
+            return Err(payments::master_key_mismatch().text.english());
         }
         TRY_VOID(with_message(payments::register_user(database_, signer_,
                                                       {.issuer = payments::TREASURY_ID,
@@ -59,7 +58,7 @@ class CoinDeployer {
                                                        .name = "Office"})));
         payments::Coin coin{
             .name = options_.name, .symbol = options_.symbol, .decimals = options_.decimals};
-        TRY(coin.chain_id, node_.chain_id());
+        TRY(coin.chain_id, with_message(with_code(CHAIN_UNAVAILABLE, node_.chain_id())));
         TRY(const std::string raw, signed_deployment(coin));
         const Hash hash =
             types::transaction_hash(*types::decode_transaction(from_hex(raw).value_or(Bytes{})));
@@ -123,10 +122,12 @@ class CoinDeployer {
         std::string reason = "the deployment transaction is not in a block yet";
         for (int attempt = 0; attempt < DEPLOYMENT_TIMEOUT_S * POLLS_PER_SECOND; ++attempt) {
             if (attempt % POLLS_PER_SECOND == 0) {
-                TRY(const auto rejections, node_.send({&raw, 1}));
+                TRY(const auto rejections,
+                    with_message(with_code(CHAIN_UNAVAILABLE, node_.send({&raw, 1}))));
                 reason = rejections[0].empty() ? reason : rejections[0];
             }
-            TRY(const auto receipts, node_.receipts({&hash, 1}));
+            TRY(const auto receipts,
+                with_message(with_code(CHAIN_UNAVAILABLE, node_.receipts({&hash, 1}))));
             if (receipts[0]) {
                 return *receipts[0];
             }

@@ -43,7 +43,7 @@ struct Storage {
 template <typename T>
 [[nodiscard]] Result<T, std::string> with_message(Outcome<T> outcome) {
     if (!outcome) {
-        return Err(outcome.error().text);
+        return Err(outcome.error().text.english());
     }
     if constexpr (std::is_void_v<T>) {
         return {};

@@ -4,12 +4,16 @@
 #include <common/base/hex.hpp>
 #include <common/text/text_file.hpp>
 #include <wallet/api/server.hpp>
+#include <wallet/chat/feature.hpp>
 #include <wallet/custody/device_key.hpp>
 #include <wallet/custody/signer_socket.hpp>
 #include <wallet/directory/feature.hpp>
+#include <wallet/endpoints/feature.hpp>
+#include <wallet/history/feature.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/notify/feature.hpp>
 #include <wallet/payments/schema.hpp>
+#include <wallet/payroll/feature.hpp>
 #include <wallet/shop/feature.hpp>
 #include <wallet/social/feature.hpp>
 #include <wallet/sql/postgres.hpp>
@@ -139,7 +143,8 @@ Status serve_wallet(const ServeOptions& options, const Environment& environment)
                                  .payroll_key_lines = options.payroll_key_lines,
                                  .notifier = notify::make_notifier(std::move(notifications))};
     raise_file_limit();  // Each open page holds a connection.
-    api::install_features({social::feature(), treasury::feature(), shop::feature(),
+    api::install_features({endpoints::feature(), history::feature(), payroll::feature(),
+                           chat::feature(), social::feature(), treasury::feature(), shop::feature(),
                            directory::feature(), notify::feature()});
     TRY(const auto server, api::Server::open(options.listen, settings));
     environment.print(fmt::format("the wallet is listening on http://{}", options.listen));

@@ -4,8 +4,8 @@
 #include <wallet/custody/local_signer.hpp>
 #include <wallet/payments/admin.hpp>
 #include <wallet/payments/approvals.hpp>
-#include <wallet/payments/csv_import.hpp>
 #include <wallet/payments/schema.hpp>
+#include <wallet/payments/testing/new_user.hpp>
 #include <wallet/payments/user_emails.hpp>
 
 #include <gtest/gtest.h>
@@ -24,13 +24,12 @@ class AdminFixture : public ::testing::Test {
         EXPECT_TRUE(prepare_tables(*database));
         coin.contract = policy().contract;
         EXPECT_TRUE(write_coin(*database, coin));
-        EXPECT_TRUE(
-            register_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID}));
+        add_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID});
         aoi = administrator("Aoi");
         genki = administrator("Genki");
-        EXPECT_TRUE(import_users(as(aoi), {"name,email\nJo,jo@x\nKim,kim@x\nLee,lee@x"}));
-        jo = find_payee(*database, "jo@x")->user;
-        kim = find_payee(*database, "kim@x")->user;
+        jo = employee("Jo", "jo@x");
+        kim = employee("Kim", "kim@x");
+        employee("Lee", "lee@x");
     }
     ~AdminFixture() override {
         database.reset();
@@ -38,9 +37,16 @@ class AdminFixture : public ::testing::Test {
     }
 
     User administrator(const std::string& name) {
-        return *register_user(
-            *database, signer,
-            {.issuer = "demo", .subject = name, .name = name, .role = Role::admin});
+        return add_user(*database, signer,
+                        {.issuer = "demo", .subject = name, .name = name, .role = Role::admin});
+    }
+    User employee(const std::string& name, const std::string& email) {
+        return add_user(*database, signer,
+                        {.issuer = IMPORT_ISSUER,
+                         .subject = email,
+                         .name = name,
+                         .email = email,
+                         .email_verified = true});
     }
     AdminContext as(const User& admin, const std::string& idempotency_key = "") {
         return {*database, signer, coin, admin, idempotency_key};

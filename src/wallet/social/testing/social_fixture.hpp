@@ -9,6 +9,8 @@
 #include <wallet/social/posts.hpp>
 #include <wallet/social/supply.hpp>
 
+#include <deque>
+
 namespace otento::social {
 
 class SocialFixture : public payments::AdminFixture {
@@ -19,13 +21,51 @@ class SocialFixture : public payments::AdminFixture {
 
     std::vector<sql::Row> run(std::string_view statement, std::vector<sql::Value> values = {}) {
         auto rows = database->run(statement, std::move(values));
-        EXPECT_TRUE(rows) << (rows ? "" : rows.error().text);
+        EXPECT_TRUE(rows) << (rows ? "" : rows.error().text.english());
         return rows ? *std::move(rows) : std::vector<sql::Row>{};
     }
 
+    SocialFixture() { payments::on_old_bonus_linked.add(refresh_bonus); }
+
+    /// A user, the key of their request, and what the intake has read from the ledger.
+    struct Giver {
+        User user;
+        std::string idempotency_key;
+        Outcome<payments::LedgerAllowance> allowance;
+    };
     Giver giver(const User& user, const std::string& key, uint64_t allowance = 100) {
-        return {*database, signer, coin,
-                user,      key,    LedgerAllowance{.amount = allowance, .block = block}};
+        return {user, key, payments::LedgerAllowance{.amount = allowance, .block = block}};
+    }
+    /// Stores bonuses in one batch, as the intake does.
+    std::vector<Outcome<payments::Accepted>> give_all(const Giver& by,
+                                                      const std::vector<api::Bonus>& bonuses) {
+        std::deque<payments::PaymentRequest> requests;
+        std::vector<payments::UserOrder> orders;
+        for (const api::Bonus& one : bonuses) {
+            requests.push_back({payments::Kind::bonus, one.recipients, one.amount, one.category,
+                                one.message, one.idempotency_key});
+            payments::UserOrder& order = orders.emplace_back(payments::UserOrder{
+                {&one.giver, &requests.back()}, one.post ? &*one.post : nullptr});
+            if (by.allowance) {
+                order.allowance = *by.allowance;
+            } else {
+                order.unavailable = by.allowance.error();
+            }
+        }
+        return payments::accept_orders(*database, signer, coin, orders).value();
+    }
+    Outcome<payments::Accepted> create_post(const Giver& by, const NewPost& post) {
+        TRY(const api::Bonus bonus, bonus_for_post(*database, by.user, by.idempotency_key, post));
+        return give_all(by, {bonus})[0];
+    }
+    Outcome<payments::Accepted> react(const Giver& by, const NewReaction& reaction) {
+        if (reaction.amount.is_zero()) {
+            TRY(std::string post, add_reaction(*database, by.user, by.idempotency_key, reaction));
+            return payments::Accepted{.post = std::move(post)};
+        }
+        TRY(const api::Bonus bonus,
+            bonus_for_reaction(*database, by.user, by.idempotency_key, reaction));
+        return give_all(by, {bonus})[0];
     }
 
     /// Adds a block with one entry, and returns its transaction hash.
@@ -60,7 +100,7 @@ class SocialFixture : public payments::AdminFixture {
                 ASSERT_LT(i, 1'000);
                 more = job(*database);
             }
-            ASSERT_TRUE(more) << more.error().text;
+            ASSERT_TRUE(more) << more.error().text.english();
         }
     }
 

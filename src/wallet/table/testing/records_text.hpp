@@ -10,12 +10,12 @@ namespace otento::table {
 inline std::string records_text(const File& file, Layout layout = Layout::payroll) {
     const auto records = read_records(file, layout);
     if (!records) {
-        return "! " + to_string(records.error());
+        return "! " + with_line(records.error()).english();
     }
     std::string out;
     for (const Record& one : *records) {
         out += (out.empty() ? "" : "|") + std::to_string(one.line) + " ";
-        out += !one.problem.empty() ? "! " + one.problem
+        out += !one.problem.empty() ? "! " + one.problem.english()
                : one.is_total       ? "total " + one.amount
                                     : one.email + " " + one.name + one.amount;
     }

@@ -3,17 +3,27 @@
 #include <common/jsonrpc/response.hpp>
 #include <wallet/api/access.hpp>
 #include <wallet/api/dispatch.hpp>
+#include <wallet/api/features.hpp>
 #include <wallet/api/routes.hpp>
+#include <wallet/chat/feature.hpp>
 #include <wallet/custody/local_signer.hpp>
+#include <wallet/endpoints/feature.hpp>
+#include <wallet/history/feature.hpp>
 #include <wallet/payments/schema.hpp>
+#include <wallet/payroll/feature.hpp>
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <set>
 
-namespace otento::api {
+namespace otento::endpoints {
 namespace {
+
+using namespace api;
+
+const bool INSTALLED =
+    (install_features({feature(), history::feature(), payroll::feature(), chat::feature()}), true);
 
 TEST(OpenApi, describes_every_route_and_its_fields) {
     const auto document = jsonrpc::parse(openapi_document());
@@ -25,7 +35,7 @@ TEST(OpenApi, describes_every_route_and_its_fields) {
         ASSERT_TRUE(path) << route.path;
         const auto operation = path->find(route.method == "GET" ? "get" : "post");
         ASSERT_TRUE(operation) << route.path;
-        EXPECT_EQ(jsonrpc::text_of(*operation, "summary"), route.description);
+        EXPECT_EQ(jsonrpc::text_of(*operation, "summary"), route.summary);
         if (route.method == "GET") {
             EXPECT_EQ(operation->find("parameters")->size(), route.fields.size());
         }
@@ -350,4 +360,4 @@ TEST(AccessSettings, are_normalized_or_rejected) {
 }
 
 }  // namespace
-}  // namespace otento::api
+}  // namespace otento::endpoints
