@@ -12,8 +12,8 @@ set(unit_chain database trie state execution permission permission_genesis disk 
 set(unit_cluster raft ordering autopilot consensus p2p consistency etcd sync)
 set(unit_server datadir health runtime etcd_orderer backend lifecycle node commands)
 set(unit_fleet reconcile cluster_client haproxy cloud machine fleet_commands)
-set(unit_wallet_core messages money table sql coin custody payments identity)
-set(unit_wallet_api api social treasury shop directory notify history payroll chat endpoints wallet_service)
+set(unit_wallet_core messages money table sql coin custody identity store users payments approvals accounts)
+set(unit_wallet_api api treasury social history payroll chat shop directory notify endpoints wallet_service)
 set(unit_tools tool_error archive proof attest migrate follow archiver restore recover)
 set(unit_measurements benchmarks conformance)
 

@@ -1,6 +1,6 @@
 otento_page(page_files wallet api)
 otento_module(api
-  DEPS cli identity payments
+  DEPS accounts cli identity
   LIBS fmt::fmt
   SOURCES access.cpp access_state.cpp balances.cpp context.cpp dispatch.cpp errors.cpp features.cpp input.cpp jobs.cpp
     live_streams.cpp login.cpp openapi.cpp output.cpp payment_engine.cpp payment_intake.cpp responses.cpp routes.cpp server.cpp

@@ -10,9 +10,9 @@
 namespace otento::api {
 namespace {
 
-using payments::RejectionReason;
-using payments::Role;
-using payments::Session;
+using users::RejectionReason;
+using users::Role;
+using users::Session;
 
 /// The minimum time between two writes to the rejection log for the same reason and user, so that
 /// bad requests cannot overload the database. The rejections in between are counted in memory.
@@ -51,7 +51,7 @@ Outcome<std::optional<Session>> authenticate_provider_token(Context& context,
 
 void report_rejection(Context& context, sql::Database& database, RejectionReason reason,
                       const std::string& user_id) {
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     const int64_t count = context.access.rejections.with([&](auto& all) -> int64_t {
         UnloggedRejections& unlogged = all[{reason, user_id}];
         ++unlogged.count;
@@ -62,7 +62,7 @@ void report_rejection(Context& context, sql::Database& database, RejectionReason
     });
     if (count != 0) {
         // The request is rejected even if the rejection cannot be logged.
-        static_cast<void>(payments::record_rejection(database, reason, user_id, count).has_value());
+        static_cast<void>(users::record_rejection(database, reason, user_id, count).has_value());
     }
 }
 
@@ -71,16 +71,16 @@ Outcome<bool> flush_rejections(Context& context, sql::Database& database) {
         context.access.rejections.with([](auto& all) { return std::exchange(all, {}); });
     for (const auto& [key, unlogged] : taken) {
         if (unlogged.count != 0) {
-            TRY_VOID(payments::record_rejection(database, key.first, key.second, unlogged.count));
+            TRY_VOID(users::record_rejection(database, key.first, key.second, unlogged.count));
         }
     }
     return false;
 }
 
-Outcome<payments::User> user_for_identity(Context& context, sql::Database& database,
-                                          const identity::Identity& identity) {
+Outcome<users::User> user_for_identity(Context& context, sql::Database& database,
+                                       const identity::Identity& identity) {
     auto user =
-        payments::sync_provider_user(database, context.signer(),
+        accounts::sync_provider_user(database, context.signer(),
                                      {.issuer = identity.issuer,
                                       .subject = identity.subject,
                                       .name = identity.name,
@@ -106,7 +106,7 @@ Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& da
                                              const net::HttpRequest& http) {
     if (!http.authorization.starts_with(BEARER_PREFIX)) {
         const std::string cookie = cookie_value(http.cookie, SESSION_COOKIE);
-        TRY(auto session, payments::find_session(database, cookie));
+        TRY(auto session, users::find_session(database, cookie));
         if (!session && !cookie.empty()) {
             report_rejection(context, database, RejectionReason::invalid_session);
         }
@@ -116,7 +116,7 @@ Outcome<std::optional<Session>> authenticate(Context& context, sql::Database& da
     if (has_provider_token(context, http)) {
         return authenticate_provider_token(context, database, token);
     }
-    TRY(auto session, payments::find_token(database, token));
+    TRY(auto session, users::find_token(database, token));
     if (!session) {
         report_rejection(context, database, RejectionReason::invalid_api_token);
     }

@@ -1,7 +1,7 @@
 #include <wallet/api/access_state.hpp>
 
 #include <common/base/clock.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@ namespace otento::api {
 
 Result<AccessSettings, std::string> check_access_settings(AccessSettings settings) {
     for (std::string& typed : settings.login.first_admins) {
-        std::string email = payments::normalize_email(typed);
+        std::string email = users::normalize_email(typed);
         if (email.empty()) {
             return Err(fmt::format("invalid --first-admins: '{}' is not an email address", typed));
         }
@@ -19,7 +19,7 @@ Result<AccessSettings, std::string> check_access_settings(AccessSettings setting
     }
     for (std::string& typed : settings.login.domains) {
         const std::string email =
-            payments::normalize_email((typed.starts_with('@') ? "a" : "a@") + typed);
+            users::normalize_email((typed.starts_with('@') ? "a" : "a@") + typed);
         if (email.empty() || email.find_first_of("*/:") != std::string::npos) {
             return Err(fmt::format(
                 "invalid --login-domains: '{}' is not a domain such as example.com", typed));

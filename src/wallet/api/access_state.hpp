@@ -1,10 +1,10 @@
 // The settings and the shared state of logins, rate limits and chat commands.
 #pragma once
 
+#include <wallet/accounts/logins.hpp>
 #include <wallet/api/task_pool.hpp>
-#include <wallet/payments/logins.hpp>
-#include <wallet/payments/rejections.hpp>
-#include <wallet/payments/users.hpp>
+#include <wallet/users/rejections.hpp>
+#include <wallet/users/users.hpp>
 
 #include <map>
 #include <unordered_map>
@@ -13,7 +13,7 @@ namespace otento::api {
 
 /// The operator's settings for who may use the wallet, and how much.
 struct AccessSettings {
-    payments::LoginPolicy login{};
+    accounts::LoginPolicy login{};
     /// The number of requests per second that one user may send to one instance. 0 means no limit.
     uint32_t rate_limit = 1'000;
     /// If it is not empty, delayed chat replies go only to URLs below this one instead of Slack's.
@@ -49,7 +49,7 @@ struct UnloggedRejections {
 /// Thread-safe.
 struct AccessState {
     RateLimiter rate_limiter;
-    Guarded<std::map<std::pair<payments::RejectionReason, std::string>, UnloggedRejections>>
+    Guarded<std::map<std::pair<users::RejectionReason, std::string>, UnloggedRejections>>
         rejections;
 
     TaskPool logins{{.threads_max = 32, .waiting_max = 512}};

@@ -15,7 +15,7 @@ Context::~Context() {
 }
 
 void Context::notified(std::span<const Address> accounts) {
-    live.publish_notifications(accounts, payments::now_ms());
+    live.publish_notifications(accounts, store::now_ms());
 }
 
 void Context::wait_for_work(uint32_t ms) {
@@ -32,8 +32,7 @@ void Context::await_job(std::string_view name) {
 
 void Context::defer(uint64_t timeout_ms, PollFunction poll) {
     waiters_.with([&](auto& waiters) {
-        waiters.push_back(
-            {.deadline_ms = payments::now_ms() + timeout_ms, .poll = std::move(poll)});
+        waiters.push_back({.deadline_ms = store::now_ms() + timeout_ms, .poll = std::move(poll)});
     });
     wake_worker();
     wake_responder();
@@ -43,7 +42,7 @@ void Context::poll_waiters(sql::Database& database, bool changed) {
     // Poll without holding the lock, so that handlers can add waiters meanwhile.
     std::vector<Waiter> polled =
         waiters_.with([](auto& waiters) { return std::exchange(waiters, {}); });
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     std::erase_if(polled, [&](Waiter& waiter) {
         const bool timed_out = now >= waiter.deadline_ms;
         if (!changed && !timed_out && now < waiter.next_poll_ms) {

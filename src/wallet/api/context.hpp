@@ -12,9 +12,9 @@
 #include <wallet/identity/provider.hpp>
 #include <wallet/payments/payments.hpp>
 #include <wallet/payments/reconciliation.hpp>
-#include <wallet/payments/rejections.hpp>
-#include <wallet/payments/user_text_cache.hpp>
 #include <wallet/sql/pool.hpp>
+#include <wallet/users/rejections.hpp>
+#include <wallet/users/user_text_cache.hpp>
 
 #include <atomic>
 #include <functional>
@@ -54,7 +54,7 @@ struct BalanceCheck {
 /// Holds the settings, connection pools and deferred responses of the API server. Thread-safe.
 class Context {
   public:
-    Context(Settings server_settings, payments::Coin deployed_coin)
+    Context(Settings server_settings, store::Coin deployed_coin)
         : settings(std::move(server_settings)),
           coin(std::move(deployed_coin)),
           database_pool(settings.database) {}
@@ -129,7 +129,7 @@ class Context {
     }
 
     const Settings settings;
-    const payments::Coin coin;
+    const store::Coin coin;
     [[nodiscard]] custody::Signer& signer() const noexcept { return *settings.signer; }
 
     sql::Pool database_pool;
@@ -142,7 +142,7 @@ class Context {
     PaymentIntake intake{*this};
     LiveStreams live;
     Guarded<BalanceCheck> balance_check;
-    payments::UserTextCache user_texts;
+    users::UserTextCache user_texts;
 
   private:
     /// How long a request waits for one node.

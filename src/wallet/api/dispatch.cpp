@@ -39,7 +39,7 @@ Outcome<void> run_route(const Route& route, const net::HttpRequest& http, Contex
         request.send.viewer.id = session->user.id;
     }
     if (session && !route.is_background) {
-        context.last_request_ms = payments::now_ms();
+        context.last_request_ms = store::now_ms();
     }
     lease->allow_writes(route.method != "GET");
     const auto out = route.run(request, input);

@@ -3,22 +3,19 @@
 
 #include <wallet/api/jobs.hpp>
 #include <wallet/api/responses.hpp>
-
-namespace otento::payments {
-struct AuditRecord;
-}  // namespace otento::payments
+#include <wallet/approvals/audit_log.hpp>
 
 namespace otento::api {
 
 /// A kind of proposal that a feature stores, and that /api/admin/approve carries out.
 struct ProposalKind {
     std::string_view name;
-    /// Carries out an approved proposal, as payments::ProposalHandler describes.
-    Outcome<payments::Submission> (*carry_out)(Request& request,
-                                               const payments::AuditRecord& record) = nullptr;
+    /// Carries out an approved proposal, as approvals::ProposalHandler describes.
+    Outcome<approvals::Submission> (*carry_out)(Request& request,
+                                                const approvals::AuditRecord& record) = nullptr;
     /// Responds to the approval, also if it is repeated.
     Operation (*respond)(const Request& request,
-                         const payments::Submission& submission) = respond_to_submission;
+                         const approvals::Submission& submission) = respond_to_submission;
 };
 
 struct Feature {

@@ -3,7 +3,7 @@
 #include <common/jsonrpc/response.hpp>
 #include <wallet/api/login.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -26,7 +26,7 @@ Outcome<FieldValues> read_query(std::string_view target, std::span<const Field> 
         const std::string name = url_decode(pair.substr(0, equals));
         if (std::ranges::count(fields, name, &Field::name) == 0 && name != LANGUAGE_PARAMETER) {
             return fail(INVALID_REQUEST,
-                        msg::unknown_field({.name = payments::valid_prefix(name, 100)}));
+                        msg::unknown_field({.name = users::valid_prefix(name, 100)}));
         }
         out[name] = {url_decode(pair.substr(std::min(pair.size(), equals + 1)))};
     }
@@ -93,7 +93,7 @@ Outcome<FieldValues> read_fields(const net::HttpRequest& http, std::span<const F
                          : is_form            ? Outcome<FieldValues>(read_form(http.body, fields))
                                               : read_body(http, fields));
     const auto is_text = [](const std::string& text) {
-        return payments::valid_prefix(text, text.size()).size() == text.size();
+        return users::valid_prefix(text, text.size()).size() == text.size();
     };
     for (const Field& field : fields) {
         const auto values = out.find(field.name);

@@ -36,11 +36,11 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
     std::vector<JobState> states(jobs.size());
     bool woken = true;
     while (!context.jobs_stopped()) {
-        uint64_t next_ms = payments::now_ms() + JOB_PAUSE_MAX_MS;
+        uint64_t next_ms = store::now_ms() + JOB_PAUSE_MAX_MS;
         const auto requests = context.take_job_requests();
         for (size_t i = 0; i < jobs.size(); ++i) {
             JobState& state = states[i];
-            const uint64_t began_ms = payments::now_ms();
+            const uint64_t began_ms = store::now_ms();
             const bool is_awaited =
                 std::ranges::count(requests, jobs[i].name, &Context::JobRequest::first) != 0;
             if (is_awaited || (woken && !state.resting && !jobs[i].is_periodic) ||
@@ -52,7 +52,7 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
                     log(fmt::format("the background job '{}' failed and will run again: {}",
                                     jobs[i].name, error));
                 }
-                const uint64_t now = std::max(payments::now_ms(), began_ms);
+                const uint64_t now = std::max(store::now_ms(), began_ms);
                 const bool continues = more && *more;
                 const bool in_use = context.last_request_ms + IN_USE_MS > now;
                 const uint64_t pause_ms =
@@ -66,7 +66,7 @@ void run_jobs(Context& context, const std::vector<Job>& jobs,
         for (const auto& [name, finished] : requests) {
             finished->close();
         }
-        woken = context.wait_for_jobs(next_ms - std::min(next_ms, payments::now_ms()));
+        woken = context.wait_for_jobs(next_ms - std::min(next_ms, store::now_ms()));
     }
 }
 

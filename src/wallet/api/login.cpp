@@ -2,9 +2,9 @@
 
 #include <common/base/hex.hpp>
 #include <common/jwt/sign.hpp>
+#include <wallet/accounts/user_changes.hpp>
 #include <wallet/api/access.hpp>
 #include <wallet/api/errors.hpp>
-#include <wallet/payments/user_changes.hpp>
 
 #include <fmt/format.h>
 
@@ -45,7 +45,7 @@ std::string login_secret(const Context& context, const std::string& state) {
 }
 
 net::HttpResponse begin_login(Context& context) {
-    const std::string state = payments::new_id();
+    const std::string state = store::new_id();
     const auto url = context.settings.provider->login_url(state, login_secret(context, state));
     if (!url) {
         return plain_text(503, msg::provider_unusable_page({.cause = url.error()}));
@@ -59,22 +59,21 @@ net::HttpResponse begin_login(Context& context) {
 /// Starts a session for an authenticated user and redirects to the home page.
 Outcome<net::HttpResponse> start_session(Context& context, sql::Database& database,
                                          const identity::Identity& identity) {
-    TRY(const payments::User user, user_for_identity(context, database, identity));
+    TRY(const users::User user, user_for_identity(context, database, identity));
     if (!user.active) {
-        report_rejection(context, database, payments::RejectionReason::disabled_user_login,
-                         user.id);
-        TRY(const auto conflict, payments::find_conflict(database, user.id));
+        report_rejection(context, database, users::RejectionReason::disabled_user_login, user.id);
+        TRY(const auto conflict, accounts::find_conflict(database, user.id));
         return plain_text(403,
                           conflict ? msg::login_conflict_page() : msg::account_disabled_page());
     }
-    TRY(const std::string token, payments::begin_session(database, user));
+    TRY(const std::string token, users::begin_session(database, user));
     net::HttpResponse out = redirect("/");
     out.headers.emplace_back("Set-Cookie", session_cookie(token, uses_https(context)));
     return out;
 }
 
 /// Logs a rejected login and returns the response for it.
-net::HttpResponse reject_login(Context& context, payments::RejectionReason reason,
+net::HttpResponse reject_login(Context& context, users::RejectionReason reason,
                                const Message& text) {
     if (const auto lease = context.database_pool.acquire()) {
         report_rejection(context, **lease, reason);
@@ -85,7 +84,7 @@ net::HttpResponse reject_login(Context& context, payments::RejectionReason reaso
 net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     const std::string state = query_value(http.target, "state");
     if (state.empty() || state != cookie_value(http.cookie, LOGIN_COOKIE)) {
-        return reject_login(context, payments::RejectionReason::invalid_login_state,
+        return reject_login(context, users::RejectionReason::invalid_login_state,
                             msg::login_expired_page());
     }
     const std::string code = query_value(http.target, "code");
@@ -95,7 +94,7 @@ net::HttpResponse finish_login(Context& context, const net::HttpRequest& http) {
     }
     const auto identity = context.settings.provider->redeem(code, login_secret(context, state));
     if (!identity) {
-        return reject_login(context, payments::RejectionReason::invalid_login_code,
+        return reject_login(context, users::RejectionReason::invalid_login_code,
                             msg::login_failed_page({.cause = identity.error()}));
     }
     // The connection is taken only now, so that a slow provider does not occupy one.

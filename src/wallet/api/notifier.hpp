@@ -1,7 +1,7 @@
 // What the API needs from the module that sends notifications, which is built on top of it.
 #pragma once
 
-#include <wallet/payments/users.hpp>
+#include <wallet/users/users.hpp>
 
 namespace otento::api {
 
@@ -21,7 +21,7 @@ class Notifier {
 
     /// Returns the active user who has the verified email address of a chat account, if there is
     /// exactly one. May wait for the chat service.
-    [[nodiscard]] virtual Outcome<std::optional<payments::User>> match_chat_user(
+    [[nodiscard]] virtual Outcome<std::optional<users::User>> match_chat_user(
         sql::Database& database, const std::string& chat_account) = 0;
     [[nodiscard]] virtual Outcome<DeliveryCounts> count_deliveries(sql::Database& database) = 0;
     /// Ends the threads that use the server's Context.

@@ -61,7 +61,7 @@ class PaymentEngine {
                 }
                 context_.change_count = changes->next_block;
                 context_.intake.confirm(*changes);
-                context_.live.publish(*changes, payments::now_ms());
+                context_.live.publish(*changes, store::now_ms());
                 if (!changes->confirmed.empty()) {
                     notify_changed();
                 }
@@ -120,13 +120,12 @@ class PaymentEngine {
         uint64_t rested_ms = 0;
         while (!stop_requested()) {
             context_.intake.poll(database);
-            const uint64_t began_ms = payments::now_ms();
+            const uint64_t began_ms = store::now_ms();
             // Changes come with every block. Slow polls must not take most of a processor.
             const bool changed = began_ms >= rested_ms && changed_.exchange(false);
             context_.poll_waiters(database, changed);
             if (changed) {
-                rested_ms =
-                    began_ms + 5 * (std::max(payments::now_ms(), began_ms + 1) - began_ms - 1);
+                rested_ms = began_ms + 5 * (std::max(store::now_ms(), began_ms + 1) - began_ms - 1);
             }
             if (began_ms >= streams_due_ms) {
                 context_.live.respond_due(began_ms);

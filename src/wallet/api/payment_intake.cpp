@@ -63,8 +63,7 @@ Outcome<void> PaymentIntake::check_capacity() {
     return fail(WALLET_OVERLOADED, msg::overloaded());
 }
 
-Outcome<void> PaymentIntake::pay(payments::User payer, payments::PaymentRequest transfer,
-                                 Done done) {
+Outcome<void> PaymentIntake::pay(users::User payer, payments::PaymentRequest transfer, Done done) {
     ASSERT(transfer.kind == Kind::transfer);
     return submit(
         {.caller = std::move(payer), .request = std::move(transfer), .done = std::move(done)});
@@ -96,7 +95,7 @@ Outcome<void> PaymentIntake::submit(Incoming incoming) {
 
 void PaymentIntake::store_queued() {
     const std::vector<Incoming> all = queue_.wait_for(std::chrono::milliseconds(INTAKE_IDLE_MS));
-    const uint64_t began_ms = payments::now_ms();
+    const uint64_t began_ms = store::now_ms();
     for (size_t first = 0; first < all.size(); first += INTAKE_BATCH_MAX) {
         store_all(std::span(all).subspan(first, std::min(all.size() - first, INTAKE_BATCH_MAX)));
     }
@@ -104,7 +103,7 @@ void PaymentIntake::store_queued() {
     const uint64_t interval_ms = during_bulk                ? BULK_INTERVAL_MS
                                  : all.size() >= BUSY_BATCH ? BUSY_INTERVAL_MS
                                                             : 0;
-    if (const uint64_t spent_ms = payments::now_ms() - began_ms;
+    if (const uint64_t spent_ms = store::now_ms() - began_ms;
         !all.empty() && spent_ms < interval_ms) {
         std::this_thread::sleep_for(std::chrono::milliseconds(interval_ms - spent_ms));
     }
@@ -197,7 +196,7 @@ std::vector<PaymentIntake::Incoming> PaymentIntake::store(std::span<const Incomi
     }();
     std::vector<Incoming> unfunded;
     payments::SenderWork work;
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     for (size_t i = 0; i < batch.size(); ++i) {
         Outcome<payments::Accepted> result =
             results ? std::move((*results)[i]) : Err(results.error());
@@ -253,7 +252,7 @@ void PaymentIntake::mark_changed(const std::vector<Hash>& transactions) {
 }
 
 void PaymentIntake::poll(sql::Database& database) {
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     std::vector<Waiter> due;
     waiters_.with([&](auto& waiters) {
         for (auto next = waiters.begin(); next != waiters.end();) {

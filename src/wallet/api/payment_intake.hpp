@@ -22,7 +22,7 @@ inline constexpr size_t PAYMENT_REQUESTS_MAX = 1'000;
 
 /// A bonus of the same amount for each recipient, from the page, the API or chat.
 struct Bonus {
-    payments::User giver{};
+    users::User giver{};
     std::vector<std::string> recipients{};
     uint256 amount{};
     std::string category{};
@@ -45,7 +45,7 @@ class PaymentIntake {
     /// Accepts a transfer, whose result follows later. Fails with WALLET_OVERLOADED if too many
     /// requests are in progress. Unless use_queue() was called, the calling thread stores it
     /// itself.
-    [[nodiscard]] Outcome<void> pay(payments::User payer, payments::PaymentRequest transfer,
+    [[nodiscard]] Outcome<void> pay(users::User payer, payments::PaymentRequest transfer,
                                     Done done);
     /// Like pay(), for every bonus that a user gives. If the allowance is too small, the result is
     /// ALLOWANCE_EXCEEDED. While no node tells the allowance, only a single bonus is accepted.
@@ -73,7 +73,7 @@ class PaymentIntake {
 
   private:
     struct Incoming {
-        payments::User caller{};
+        users::User caller{};
         payments::PaymentRequest request{};
         std::optional<payments::PostTerms> post{};
         Done done{};

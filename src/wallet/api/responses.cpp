@@ -1,7 +1,7 @@
 #include <wallet/api/responses.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/images.hpp>
+#include <wallet/users/images.hpp>
 
 #include <fmt/format.h>
 
@@ -11,29 +11,29 @@ namespace otento::api {
 
 using payments::Payment;
 
-Output& user_fields(Output& out, const payments::User& user) {
+Output& user_fields(Output& out, const users::User& user) {
     const bool is_open = out.viewer.sees_details || user.id == out.viewer.id;
-    const payments::User& shown = is_open ? user : without_unverified_email(user);
+    const users::User& shown = is_open ? user : without_unverified_email(user);
     out.field("id", user.id).field("name", shown.name).field("email", shown.email);
     out.field("emailVerified", user.email_trusted);
     out.field("role", OneOf{to_string(user.role), "user|auditor|admin"});
-    out.field("roleSource", user.role == payments::Role::user ? "" : to_string(user.role_source));
+    out.field("roleSource", user.role == users::Role::user ? "" : to_string(user.role_source));
     out.field("active", user.active);
     out.field("address", is_open || out.viewer.sees_addresses ? to_hex0x(user.address) : "");
     out.field("mergedInto", user.merged_into).field("department", user.department);
     out.field("reading", user.reading, "The pronunciation of the name");
-    return out.field("picture", payments::image_url(user.picture), "A path, or empty");
+    return out.field("picture", users::image_url(user.picture), "A path, or empty");
 }
 
-payments::User without_unverified_email(payments::User user) {
+users::User without_unverified_email(users::User user) {
     if (!user.email_trusted) {
-        user.name = payments::colleague_name(user);
+        user.name = users::colleague_name(user);
         user.email.clear();
     }
     return user;
 }
 
-void describe(Output& out, const payments::User& user, const std::optional<std::string>& next) {
+void describe(Output& out, const users::User& user, const std::optional<std::string>& next) {
     user_fields(out, user).type("Person");
     out.optional("next", next, "On the last user of a page, the cursor of the next page");
 }
@@ -109,7 +109,7 @@ Sent<Payment> await_payments(const Request& request, std::vector<std::string> id
     });
 }
 
-Progress progress_of(const payments::Submission& submission) {
+Progress progress_of(const approvals::Submission& submission) {
     return submission.proposal_id.empty()
                ? Progress{}
                : Progress{"proposed", submission.proposal_id, msg::needs_approval()};
@@ -124,7 +124,7 @@ Progress progress_of(std::span<const Payment> all, const payments::Outbox& outbo
             needs_reason ? waiting_reason(outbox.status()) : shown.failure};
 }
 
-Operation respond_to_submission(const Request& request, const payments::Submission& submission) {
+Operation respond_to_submission(const Request& request, const approvals::Submission& submission) {
     if (submission.payment_ids.empty()) {
         return request.send(progress_of(submission));
     }

@@ -3,17 +3,17 @@
 
 #include <wallet/api/routes.hpp>
 #include <wallet/money/csv.hpp>
-#include <wallet/payments/page.hpp>
+#include <wallet/store/page.hpp>
 
 namespace otento::api {
 
 /// Adds a user's fields. Colleagues see neither an unverified email address nor, unless the
 /// operator allows it, the ledger address.
-Output& user_fields(Output& out, const payments::User& user);
+Output& user_fields(Output& out, const users::User& user);
 /// Returns a user without an address that is unverified, and so could attract others' payments.
-[[nodiscard]] payments::User without_unverified_email(payments::User user);
+[[nodiscard]] users::User without_unverified_email(users::User user);
 /// @param next  For the last user of a page, the cursor of the next page.
-void describe(Output& out, const payments::User& user, const std::optional<std::string>& next = {});
+void describe(Output& out, const users::User& user, const std::optional<std::string>& next = {});
 
 inline constexpr std::string_view PAYMENT_STATES = "sending|done|failed";
 /// Adds the fields `state` and `failure` of a payment, with the reason why a pending one waits.
@@ -38,7 +38,7 @@ struct NewToken {
 void describe(Output& out, const NewToken& token);
 
 template <typename Item>
-void describe(Output& out, const payments::Page<Item>& page) {
+void describe(Output& out, const store::Page<Item>& page) {
     out.field("items", page.items).type(out.field_type() + "Page");
     out.field("next", page.next, "The value of 'after' for the next page; empty on the last one");
 }
@@ -64,7 +64,7 @@ template <typename View, typename Item>
                                                      std::vector<std::string> ids);
 
 /// Returns the response to an operation without payments: its proposal, or the state `done`.
-[[nodiscard]] Progress progress_of(const payments::Submission& submission);
+[[nodiscard]] Progress progress_of(const approvals::Submission& submission);
 /// Returns the state of the deciding payment, or `done` if there is none.
 [[nodiscard]] Progress progress_of(std::span<const payments::Payment> all,
                                    const payments::Outbox& outbox,
@@ -72,7 +72,7 @@ template <typename View, typename Item>
 /// The response to an administrator operation: its payment, or else the result of progress_of().
 using Operation = Sent<payments::Payment, Progress>;
 [[nodiscard]] Operation respond_to_submission(const Request& request,
-                                              const payments::Submission& submission);
+                                              const approvals::Submission& submission);
 
 /// Returns a response that makes the browser save a file. `file_name` must be plain ASCII.
 [[nodiscard]] net::HttpResponse download(std::string body, std::string_view content_type,

@@ -13,7 +13,7 @@ std::string Request::header(std::string_view name) const {
     return found == http.own_headers.end() ? std::string() : found->second;
 }
 
-payments::AdminContext Request::admin_context() const {
+approvals::AdminContext Request::admin_context() const {
     return {.database = database,
             .signer = context.signer(),
             .coin = context.coin,
@@ -36,7 +36,7 @@ void Request::await_response(uint64_t timeout_ms,
 
 std::string_view Route::required_scope() const {
     return rejects_api_tokens        ? ""
-           : access == Access::admin ? payments::ADMIN_SCOPE
+           : access == Access::admin ? users::ADMIN_SCOPE
            : method == "GET"         ? "read"
                                      : scope;
 }

@@ -6,8 +6,8 @@
 #include <wallet/api/errors.hpp>
 #include <wallet/api/input.hpp>
 #include <wallet/api/output.hpp>
-#include <wallet/payments/admin_context.hpp>
-#include <wallet/payments/sessions.hpp>
+#include <wallet/approvals/admin_context.hpp>
+#include <wallet/users/sessions.hpp>
 
 namespace otento::api {
 
@@ -43,18 +43,18 @@ struct Request {
     /// In the handler of a GET, it rejects every write.
     sql::Database& database;
     /// The caller's session. Empty if the caller is not logged in.
-    const std::optional<payments::Session>& session;
+    const std::optional<users::Session>& session;
     Responder send{};
 
     /// Returns the logged-in user. Must not be called for an anonymous route.
-    [[nodiscard]] const payments::User& caller() const { return session->user; }
+    [[nodiscard]] const users::User& caller() const { return session->user; }
     /// Returns the value of a request header, or an empty string if it was not sent. `name` must be
     /// in lowercase and without the prefix "otento-".
     [[nodiscard]] std::string header(std::string_view name) const;
     [[nodiscard]] std::string idempotency_key() const { return header("idempotency-key"); }
     [[nodiscard]] Language language() const { return send.viewer.language; }
     /// Returns the context for an administrator operation by the caller.
-    [[nodiscard]] payments::AdminContext admin_context() const;
+    [[nodiscard]] approvals::AdminContext admin_context() const;
 
     /// Sends the result of `read(database)` once it is no longer pending, or after `timeout_ms`.
     /// `read` runs on another thread, so it must not refer to the request.

@@ -5,7 +5,7 @@
 #include <wallet/api/errors.hpp>
 #include <wallet/api/payment_engine.hpp>
 #include <wallet/api/routes.hpp>
-#include <wallet/payments/schema.hpp>
+#include <wallet/store/schema.hpp>
 
 #include <fmt/format.h>
 
@@ -31,7 +31,7 @@ size_t connections_allowed() {
 
 class HttpWalletServer final : public Server {
   public:
-    HttpWalletServer(const Settings& settings, payments::Coin coin)
+    HttpWalletServer(const Settings& settings, store::Coin coin)
         : context_(settings, std::move(coin)) {}
     ~HttpWalletServer() override {
         if (server_) {
@@ -103,24 +103,23 @@ Result<std::unique_ptr<Server>, std::string> Server::open(const std::string& add
     if (!database) {
         return Err(database.error());
     }
-    const auto ready = payments::prepare_tables(**database);
-    auto coin =
-        ready ? payments::read_coin(**database) : Outcome<payments::Coin>(Err(ready.error()));
+    const auto ready = users::prepare_tables(**database);
+    auto coin = ready ? store::read_coin(**database) : Outcome<store::Coin>(Err(ready.error()));
     if (!coin) {
         return Err(coin.error().text.english());
     }
     Settings with_secret = settings;
-    auto secret = payments::init_metadata(**database, payments::SHARED_SECRET_KEY,
-                                          payments::new_id() + payments::new_id());
+    auto secret = store::init_metadata(**database, store::SHARED_SECRET_KEY,
+                                       store::new_id() + store::new_id());
     if (!secret) {
         return Err(secret.error().text.english());
     }
     with_secret.shared_secret = *std::move(secret);
     if (std::string& mode = with_secret.access.colleague_addresses; mode.empty()) {
-        mode = payments::read_metadata(**database, payments::COLLEAGUE_ADDRESSES_KEY).value_or("");
+        mode = store::read_metadata(**database, store::COLLEAGUE_ADDRESSES_KEY).value_or("");
     }
     // A separate signer may start later than the wallet.
-    if (const auto checked = payments::check_master_key(**database, *settings.signer);
+    if (const auto checked = users::check_master_key(**database, *settings.signer);
         !checked && checked.error().code != SIGNER_UNAVAILABLE) {
         return Err(checked.error().text.english());
     }

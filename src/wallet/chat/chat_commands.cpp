@@ -5,18 +5,18 @@
 #include <common/net/http_client.hpp>
 #include <wallet/api/balances.hpp>
 #include <wallet/api/responses.hpp>
+#include <wallet/chat/chat_links.hpp>
+#include <wallet/chat/chat_replies.hpp>
 #include <wallet/chat/slack_text.hpp>
-#include <wallet/payments/chat_links.hpp>
-#include <wallet/payments/chat_replies.hpp>
-#include <wallet/payments/history.hpp>
-#include <wallet/payments/user_emails.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/social/hidden_posts.hpp>
+#include <wallet/users/user_emails.hpp>
+#include <wallet/users/user_text.hpp>
 
 namespace otento::chat {
 namespace {
 
 using api::Context;
-using payments::User;
+using users::User;
 
 /// The time after which a command gets a provisional response. Slack gives up after three seconds.
 constexpr uint64_t CHAT_RESPONSE_NS = 2 * NS_PER_SECOND;
@@ -80,18 +80,17 @@ struct ChatExchange {
 
 /// Returns the outcome of a bonus, or nothing while it is pending.
 Outcome<std::optional<ChatMessage>> read_bonus_outcome(sql::Database& database,
-                                                       const payments::ChatReply& reply) {
+                                                       const ChatReply& reply) {
     TRY(const auto payment, payments::find_payment(database, reply.payment_id));
     if (!payment || payment->state == payments::Payment::State::sending) {
         return std::optional<ChatMessage>{};
     }
     if (payment->state == payments::Payment::State::done) {
-        TRY(const bool hidden,
-            payments::is_message_hidden(database, to_hex0x(payment->transaction)));
+        TRY(const bool hidden, social::is_message_hidden(database, to_hex0x(payment->transaction)));
         return std::optional(ChatMessage{.text = reply.announcement, .to_channel = !hidden});
     }
-    TRY(const auto giver, payments::find_user(database, payment->user));
-    TRY(const payments::Company company, payments::read_company(database));
+    TRY(const auto giver, users::find_user(database, payment->user));
+    TRY(const users::Company company, users::read_company(database));
     const Language language = giver.value_or(User{}).language.value_or(company.language);
     return std::optional(
         ChatMessage{msg::chat_bonus_failed({.cause = payment->failure}).in(language)});
@@ -100,7 +99,7 @@ Outcome<std::optional<ChatMessage>> read_bonus_outcome(sql::Database& database,
 /// Returns the user who has linked a chat account, or else the one who has its verified address.
 Outcome<std::optional<User>> identify_chat_user(const Context& context, sql::Database& database,
                                                 const std::string& account) {
-    TRY(auto linked, payments::find_chat_user(database, account));
+    TRY(auto linked, find_chat_user(database, account));
     if (linked || !context.settings.notifier) {
         return linked;
     }
@@ -118,13 +117,12 @@ Outcome<User> find_chat_recipient(const Context& context, sql::Database& databas
         return *std::move(user);
     }
     if (command.recipient.contains('@')) {
-        TRY(auto payee, payments::find_payee(database, command.recipient));
+        TRY(auto payee, users::find_payee(database, command.recipient));
         return std::move(payee.user);
     }
-    const std::string name = payments::search_form(command.recipient);
-    TRY(auto users, payments::search_users(database, name, false, NAMESAKES_MAX));
-    std::erase_if(users,
-                  [&](const User& user) { return payments::search_form(user.name) != name; });
+    const std::string name = users::search_form(command.recipient);
+    TRY(auto users, users::search_users(database, name, false, NAMESAKES_MAX));
+    std::erase_if(users, [&](const User& user) { return users::search_form(user.name) != name; });
     // A user with an unverified address may have chosen their name too.
     if (name.empty() || users.size() != 1 || (!users[0].email_trusted && !users[0].email.empty())) {
         return fail(USER_NOT_FOUND, msg::chat_recipient_unclear());
@@ -133,9 +131,8 @@ Outcome<User> find_chat_recipient(const Context& context, sql::Database& databas
 }
 
 /// Creates the payment for a bonus, and returns what to post when it is confirmed.
-Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& database,
-                                               const User& giver, const ChatExchange& exchange,
-                                               const ChatCommand& command) {
+Outcome<ChatReply> create_chat_bonus(Context& context, sql::Database& database, const User& giver,
+                                     const ChatExchange& exchange, const ChatCommand& command) {
     const ChatRequest& request = exchange.request;
     if (command.amount.starts_with('@')) {
         return fail(INVALID_REQUEST, msg::chat_several_recipients());
@@ -163,18 +160,17 @@ Outcome<payments::ChatReply> create_chat_bonus(Context& context, sql::Database& 
         given.empty() ? fail(WALLET_OVERLOADED, msg::overloaded()) : given[0]);
     const Message announcement =
         msg::chat_bonus_given({.amount = payments::with_symbol(context.coin, amount),
-                               .giver = payments::colleague_name(giver),
+                               .giver = users::colleague_name(giver),
                                .reason = command.message,
-                               .recipient = payments::colleague_name(receiver)});
-    return payments::ChatReply{.payment_id = gift.payments[0].id,
-                               .url = request.response_url,
-                               .announcement = announcement.in(exchange.language())};
+                               .recipient = users::colleague_name(receiver)});
+    return ChatReply{.payment_id = gift.payments[0].id,
+                     .url = request.response_url,
+                     .announcement = announcement.in(exchange.language())};
 }
 
 /// Responds with the outcome of a bonus if it is known in time, and otherwise leaves it to
 /// post_chat_replies(). A database error must not be reported as a failure of the stored bonus.
-void report_chat_bonus(sql::Database& database, ChatExchange& exchange,
-                       const payments::ChatReply& reply) {
+void report_chat_bonus(sql::Database& database, ChatExchange& exchange, const ChatReply& reply) {
     do {
         const auto outcome = read_bonus_outcome(database, reply);
         if (outcome && *outcome && exchange.try_respond(**outcome)) {
@@ -182,7 +178,7 @@ void report_chat_bonus(sql::Database& database, ChatExchange& exchange,
         }
     } while (exchange.wait(CHAT_STORE_NS));
     if (!reply.url.empty()) {
-        static_cast<void>(payments::store_chat_reply(database, reply).has_value());
+        static_cast<void>(store_chat_reply(database, reply).has_value());
     }
 }
 
@@ -190,7 +186,7 @@ Outcome<ChatMessage> link_from_chat(const Context& context, sql::Database& datab
                                     const ChatExchange& exchange, const std::string& code) {
     const ChatRequest& request = exchange.request;
     TRY(const auto user,
-        payments::link_chat_account(
+        link_chat_account(
             database, context.settings.shared_secret,
             {.chat_account = request.account, .code = code, .label = request.account_name}));
     return user ? ChatMessage{msg::chat_linked({.name = user->name})
@@ -198,10 +194,10 @@ Outcome<ChatMessage> link_from_chat(const Context& context, sql::Database& datab
                 : exchange.reply(msg::chat_wrong_code());
 }
 
-ChatMessage chat_help(const std::string& command, const payments::Company& company,
+ChatMessage chat_help(const std::string& command, const users::Company& company,
                       Language language) {
     std::string tags;
-    for (const payments::CompanyValue& value : company.values) {
+    for (const users::CompanyValue& value : company.values) {
         std::string name = company.value_name(value.id, language);
         std::erase(name, ' ');
         tags += " #" + (language == Language{} ? value.id : name);
@@ -226,7 +222,7 @@ Outcome<ChatMessage> run_chat_command(Context& context, ChatExchange& exchange) 
     using Kind = ChatCommand::Kind;
     const ChatRequest& request = exchange.request;
     TRY(const auto lease, context.database_pool.acquire());
-    TRY(const payments::Company company, payments::read_company(*lease));
+    TRY(const users::Company company, users::read_company(*lease));
     exchange.set_language(company.language);
     const ChatCommand command = parse_chat_command(request.text, company.values);
     if (command.language) {
@@ -254,7 +250,7 @@ Outcome<ChatMessage> run_chat_command(Context& context, ChatExchange& exchange) 
         return exchange.reply(balance);
     }
     if (command.kind == Kind::unlink) {
-        TRY_VOID(payments::unlink_chat_account(*lease, user, request.account));
+        TRY_VOID(unlink_chat_account(*lease, user, request.account));
         const auto matched = identify_chat_user(context, *lease, request.account);
         return exchange.reply(matched && *matched ? msg::chat_still_matched()
                                                   : msg::chat_unlinked());
@@ -312,8 +308,8 @@ void start_chat_command(Context& context, ChatRequest request, api::Responder re
 }
 
 Outcome<bool> post_chat_replies(Context& context, sql::Database& database) {
-    TRY(const auto replies, payments::claim_chat_replies(database));
-    for (const payments::ChatReply& reply : replies) {
+    TRY(const auto replies, claim_chat_replies(database));
+    for (const ChatReply& reply : replies) {
         TRY(const auto outcome, read_bonus_outcome(database, reply));
         // A reply that is not posted and deleted is claimed again later.
         static_cast<void>(
@@ -322,8 +318,7 @@ Outcome<bool> post_chat_replies(Context& context, sql::Database& database) {
                     return;
                 }
                 if (const auto lease = context.database_pool.acquire()) {
-                    static_cast<void>(
-                        payments::delete_chat_reply(**lease, reply.payment_id).has_value());
+                    static_cast<void>(delete_chat_reply(**lease, reply.payment_id).has_value());
                 }
             }));
     }

@@ -6,17 +6,9 @@
 #include <common/jwt/sign.hpp>
 #include <wallet/api/access.hpp>
 #include <wallet/chat/chat_commands.hpp>
-#include <wallet/payments/chat_links.hpp>
+#include <wallet/chat/chat_links.hpp>
 
 #include <charconv>
-
-namespace otento::api {
-static void describe(Output& out, const payments::ChatLink& link) {
-    out.type("ChatLink").field("account", link.chat_account).field("name", link.label);
-    out.field("atMs", link.created_ms);
-}
-
-}  // namespace otento::api
 
 namespace otento::chat {
 namespace {
@@ -34,7 +26,7 @@ bool has_valid_signature(const Request& request) {
     const std::string time = request.header("x-slack-request-timestamp");
     uint64_t at_s = 0;
     std::from_chars(time.data(), time.data() + time.size(), at_s);
-    const uint64_t now_s = payments::now_ms() / 1000;
+    const uint64_t now_s = store::now_ms() / 1000;
     const std::string text = "v0:" + time + ":" + request.http.body;
     const std::string expected = "v0=" + to_hex(jwt::hmac_sha256(bytes_of(secret), bytes_of(text)));
     // Compare HMACs of the signatures, so that timing reveals nothing about the expected one.
@@ -55,12 +47,11 @@ void describe(Output& out, const ChatCode& link) {
 }
 
 Outcome<ChatCode> get_chat_code(Request& request) {
-    return ChatCode{
-        payments::chat_link_code(request.context.settings.shared_secret, request.caller())};
+    return ChatCode{chat_link_code(request.context.settings.shared_secret, request.caller())};
 }
 
-Outcome<std::vector<payments::ChatLink>> get_chat_links(Request& request) {
-    return payments::list_chat_links(request.database, request.caller());
+Outcome<std::vector<ChatLink>> get_chat_links(Request& request) {
+    return list_chat_links(request.database, request.caller());
 }
 
 struct Unlink : api::Input {
@@ -68,7 +59,7 @@ struct Unlink : api::Input {
 };
 
 Outcome<api::Nothing> post_chat_unlink(Request& request, const Unlink& in) {
-    TRY_VOID(payments::unlink_chat_account(request.database, request.caller(), in.account));
+    TRY_VOID(unlink_chat_account(request.database, request.caller(), in.account));
     return api::Nothing{};
 }
 
@@ -92,7 +83,7 @@ Outcome<api::Sent<ChatMessage>> post_chat_command(Request& request, const SlashC
     }
     if (!has_valid_signature(request)) {
         api::report_rejection(request.context, request.database,
-                              payments::RejectionReason::invalid_chat_signature);
+                              users::RejectionReason::invalid_chat_signature);
         return fail(INVALID_CHAT_SIGNATURE, msg::chat_signature_invalid());
     }
     if (in.chat.account.empty()) {
@@ -107,9 +98,14 @@ Outcome<api::Sent<ChatMessage>> post_chat_command(Request& request, const SlashC
 
 }  // namespace
 
+static void describe(Output& out, const ChatLink& link) {
+    out.type("ChatLink").field("account", link.chat_account).field("name", link.label);
+    out.field("atMs", link.created_ms);
+}
+
 api::Feature feature() {
     using api::Access;
-    payments::keep_chat_links_current();
+    keep_chat_links_current();
     api::Feature out{.jobs = {{.name = "chat replies", .run = post_chat_replies}}};
     out.routes.get("/api/chat/code", Access::user, "chatCode", get_chat_code,
                    "Get the code that links your chat account, with the command 'link CODE'",

@@ -1,6 +1,6 @@
 #include <wallet/chat/slack_text.hpp>
 
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <algorithm>
 #include <ranges>
@@ -31,18 +31,18 @@ std::string readable_markup(std::string_view markup) {
 
 /// Removes the first word and the spaces around it from `text`, and returns the word.
 std::string_view take_word(std::string_view& text) {
-    text = payments::trim_spaces(text);
+    text = users::trim_spaces(text);
     size_t end = 0;
-    while (end < text.size() && payments::leading_space_size(text.substr(end)) == 0) {
+    while (end < text.size() && users::leading_space_size(text.substr(end)) == 0) {
         ++end;
     }
     const std::string_view word = text.substr(0, end);
-    text = payments::trim_spaces(text.substr(end));
+    text = users::trim_spaces(text.substr(end));
     return word;
 }
 
 bool starts_with_number(std::string_view text) {
-    const std::string form = payments::search_form(take_word(text));
+    const std::string form = users::search_form(take_word(text));
     return !form.empty() && std::string_view("0123456789+-.").contains(form[0]);
 }
 
@@ -61,12 +61,11 @@ std::string take_recipient(std::string_view& text) {
 }
 
 /// Returns the ID of the value that a word names as a hashtag, or an empty string.
-std::string value_for_hashtag(std::string_view word,
-                              std::span<const payments::CompanyValue> values) {
-    const std::string tag = payments::search_form(word);
-    for (const payments::CompanyValue& value : values) {
+std::string value_for_hashtag(std::string_view word, std::span<const users::CompanyValue> values) {
+    const std::string tag = users::search_form(word);
+    for (const users::CompanyValue& value : values) {
         const auto matches = [&](const std::string& name) {
-            return tag == payments::search_form("#" + name);
+            return tag == users::search_form("#" + name);
         };
         if (matches(value.id) || matches(value.name) ||
             std::ranges::any_of(value.names | std::views::values, matches)) {
@@ -107,11 +106,10 @@ std::string escape_slack_text(std::string_view text) {
     return out;
 }
 
-ChatCommand parse_chat_command(std::string_view text,
-                               std::span<const payments::CompanyValue> values) {
+ChatCommand parse_chat_command(std::string_view text, std::span<const users::CompanyValue> values) {
     using Kind = ChatCommand::Kind;
     ChatCommand out{.kind = Kind::bonus};
-    text = payments::trim_spaces(text);
+    text = users::trim_spaces(text);
     if (text.starts_with("<@") && text.contains('>')) {
         out.mention = text.substr(2, text.find_first_of("|>") - 2);
         text.remove_prefix(text.find('>') + 1);
@@ -120,22 +118,22 @@ ChatCommand parse_chat_command(std::string_view text,
     std::string_view rest = decoded;
     if (out.mention.empty()) {
         std::string_view arguments = rest;
-        const std::string verb = payments::search_form(take_word(arguments));
+        const std::string verb = users::search_form(take_word(arguments));
         if (verb.empty() || verb == "help") {
             return {.kind = Kind::help};
         }
         for (const Language language : languages()) {
-            if (verb == payments::search_form(msg::chat_help_word().in(language))) {
+            if (verb == users::search_form(msg::chat_help_word().in(language))) {
                 return {.kind = Kind::help, .language = language};
             }
             if (arguments.empty() &&
-                verb == payments::search_form(msg::chat_balance_word().in(language))) {
+                verb == users::search_form(msg::chat_balance_word().in(language))) {
                 return {.kind = Kind::balance};
             }
         }
         if (verb == "link") {
             // A code that is pasted from the Profile page can arrive formatted as code.
-            std::string code = payments::search_form(arguments);
+            std::string code = users::search_form(arguments);
             std::erase(code, '`');
             return {.kind = Kind::link, .code = std::move(code)};
         }

@@ -2,7 +2,7 @@
 // https://api.slack.com/reference/surfaces/formatting
 #pragma once
 
-#include <wallet/payments/company.hpp>
+#include <wallet/users/company.hpp>
 
 #include <span>
 #include <string>
@@ -34,7 +34,7 @@ struct ChatCommand {
 /// Splits the text of a slash command. The parts of a bonus that are missing stay empty.
 /// @param values  A hashtag may be a value's ID, or one of its names without spaces.
 [[nodiscard]] ChatCommand parse_chat_command(std::string_view text,
-                                             std::span<const payments::CompanyValue> values = {});
+                                             std::span<const users::CompanyValue> values = {});
 
 /// Returns true if the wallet may post to a command's response URL. It must be below `base_url`,
 /// which ends with a slash, or at one of Slack's hosts if `base_url` is empty.

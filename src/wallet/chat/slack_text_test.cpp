@@ -22,8 +22,8 @@ TEST(SlackText, escapes_what_it_sends) {
 }
 
 TEST(SlackText, splits_a_bonus_at_any_kind_of_space) {
-    const std::vector<payments::CompanyValue> values{{"help", "Helping out", {{"ja", "助け合い"}}},
-                                                     {"idea", "Great idea"}};
+    const std::vector<users::CompanyValue> values{{"help", "Helping out", {{"ja", "助け合い"}}},
+                                                  {"idea", "Great idea"}};
     const auto parts = [&](std::string_view text) {
         const ChatCommand command = parse_chat_command(text, values);
         return command.mention + "|" + command.recipient + "|" + command.amount + "|" +

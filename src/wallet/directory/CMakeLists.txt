@@ -1,5 +1,5 @@
 otento_module(directory
-  DEPS api
+  DEPS treasury
   LIBS fmt::fmt
   SOURCES feature.cpp handlers.cpp profiles.cpp scim_access.cpp scim_accounts.cpp scim_discovery.cpp scim_error.cpp
     scim_filter.cpp scim_groups.cpp scim_patch.cpp scim_protocol.cpp scim_resource.cpp scim_schema.cpp scim_server.cpp

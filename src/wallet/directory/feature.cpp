@@ -1,11 +1,11 @@
 #include <wallet/directory/feature.hpp>
 
+#include <wallet/accounts/merges.hpp>
+#include <wallet/accounts/provisioning.hpp>
 #include <wallet/directory/error_codes.hpp>
 #include <wallet/directory/handlers.hpp>
 #include <wallet/directory/scim_access.hpp>
 #include <wallet/directory/scim_server.hpp>
-#include <wallet/payments/merges.hpp>
-#include <wallet/payments/provisioning.hpp>
 
 namespace otento::directory {
 namespace {
@@ -13,7 +13,7 @@ namespace {
 Outcome<bool> review_last_admin(api::Context& context, sql::Database& database) {
     const auto ended = end_kept_admin_role({.database = database,
                                             .signer = context.signer(),
-                                            .admin = {.id = payments::TREASURY_ID},
+                                            .admin = {.id = users::TREASURY_ID},
                                             .admin_group = context.settings.admin_group,
                                             .auditor_group = context.settings.auditor_group});
     if (!ended) {
@@ -23,7 +23,7 @@ Outcome<bool> review_last_admin(api::Context& context, sql::Database& database) 
 }
 
 Outcome<void> fill_provisioning(sql::Database& database, const std::string& user_id,
-                                payments::Provisioning& out) {
+                                accounts::Provisioning& out) {
     constexpr std::string_view SELECT = R"(
         SELECT (SELECT count(*) FROM scim_tokens) AS tokens, count(*) AS records, max(active) AS active,
                count(CASE WHEN group_role = 'admin' THEN 1 END) AS admins,
@@ -39,7 +39,7 @@ Outcome<void> fill_provisioning(sql::Database& database, const std::string& user
     return {};
 }
 
-Outcome<void> move_scim_users(sql::Database& database, const payments::Merge& merge) {
+Outcome<void> move_scim_users(sql::Database& database, const accounts::Merge& merge) {
     TRY_VOID(database.run("UPDATE scim_users SET person = $2 WHERE person = $1",
                           {merge.duplicate.id, merge.kept.id}));
     return {};
@@ -48,8 +48,8 @@ Outcome<void> move_scim_users(sql::Database& database, const payments::Merge& me
 }  // namespace
 
 api::Feature feature() {
-    payments::on_read_provisioning.add(fill_provisioning);
-    payments::on_users_merged.add(move_scim_users);
+    accounts::on_read_provisioning.add(fill_provisioning);
+    accounts::on_users_merged.add(move_scim_users);
     api::Feature out{.jobs = {{.name = "last administrator", .run = review_last_admin}},
                      .errors = {{PROFILE_MANAGED, 409}},
                      .serve = serve_scim};

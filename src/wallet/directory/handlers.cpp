@@ -1,17 +1,17 @@
 #include <wallet/directory/handlers.hpp>
 
+#include <wallet/accounts/provisioning.hpp>
 #include <wallet/api/balances.hpp>
 #include <wallet/api/responses.hpp>
 #include <wallet/directory/profiles.hpp>
 #include <wallet/directory/scim_token.hpp>
-#include <wallet/payments/provisioning.hpp>
 
 namespace otento::directory {
 namespace {
 
 using api::Output;
 using api::Request;
-using payments::User;
+using users::User;
 
 struct Profile : User {
     bool managed = false;
@@ -26,7 +26,7 @@ void describe(Output& out, const Profile& profile) {
 }
 
 Outcome<Profile> profile_of(sql::Database& database, User user) {
-    TRY(const auto directory, payments::read_provisioning(database, user.id));
+    TRY(const auto directory, accounts::read_provisioning(database, user.id));
     return Profile{std::move(user), directory.manages_profile()};
 }
 
@@ -36,7 +36,7 @@ struct OwnOrOther : api::Input {
 
 Outcome<Profile> get_profile(Request& request, const OwnOrOther& in) {
     TRY(User user,
-        payments::find_owner(request.database, in.id.empty() ? request.caller().id : in.id));
+        users::find_owner(request.database, in.id.empty() ? request.caller().id : in.id));
     return profile_of(request.database, std::move(user));
 }
 
@@ -69,8 +69,8 @@ void describe(Output& out, const UserDetails& details) {
 }
 
 Outcome<UserDetails> get_user_details(Request& request, const UserId& in) {
-    TRY(const auto user, payments::find_user(request.database, in.id));
-    if (!user || user->id == payments::TREASURY_ID) {
+    TRY(const auto user, users::find_user(request.database, in.id));
+    if (!user || user->id == users::TREASURY_ID) {
         return fail(USER_NOT_FOUND, msg::user_not_found());
     }
     TRY(Profile profile, profile_of(request.database, *user));
@@ -83,10 +83,10 @@ struct DepartmentSearch : api::Paging {
     std::string text = optional("find", "Text that the name must contain");
 };
 
-Outcome<payments::Page<Department>> get_departments(Request& request, const DepartmentSearch& in) {
+Outcome<store::Page<Department>> get_departments(Request& request, const DepartmentSearch& in) {
     TRY(auto departments, list_departments(request.database, {in.text, in.after, in.limit + 1}));
-    return payments::page_of(std::move(departments), in.limit,
-                             [](const Department& last) { return last.name; });
+    return store::page_of(std::move(departments), in.limit,
+                          [](const Department& last) { return last.name; });
 }
 
 Outcome<ScimStatus> get_scim_status(Request& request) {

@@ -1,7 +1,7 @@
 // The details that users keep about themselves, and the list of departments.
 #pragma once
 
-#include <wallet/payments/users.hpp>
+#include <wallet/users/users.hpp>
 
 namespace otento::directory {
 
@@ -14,9 +14,9 @@ struct ProfileChange {
         language{};  ///< A language's code, or empty for the company's default.
 };
 /// Applies a change completely or not at all, and returns the updated user.
-[[nodiscard]] Outcome<payments::User> change_profile(sql::Database& database,
-                                                     const std::string& user_id,
-                                                     const ProfileChange& change);
+[[nodiscard]] Outcome<users::User> change_profile(sql::Database& database,
+                                                  const std::string& user_id,
+                                                  const ProfileChange& change);
 
 struct Department {
     std::string name{};

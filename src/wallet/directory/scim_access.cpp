@@ -1,12 +1,13 @@
 #include <wallet/directory/scim_access.hpp>
 
+#include <wallet/accounts/logins.hpp>
+#include <wallet/accounts/provisioning.hpp>
+#include <wallet/accounts/role_rules.hpp>
+#include <wallet/accounts/user_changes.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/directory/profiles.hpp>
 #include <wallet/directory/scim_accounts.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/metadata.hpp>
-#include <wallet/payments/provisioning.hpp>
-#include <wallet/payments/role_rules.hpp>
-#include <wallet/payments/user_changes.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <fmt/format.h>
 
@@ -15,8 +16,8 @@
 namespace otento::directory {
 namespace {
 
-using payments::Role;
-using payments::User;
+using users::Role;
+using users::User;
 
 constexpr std::string_view SELECT_GROUPS_OF_MEMBER = R"(
     SELECT g.name_key, g.first_name_key, g.external_id
@@ -26,7 +27,7 @@ constexpr std::string_view SELECT_GROUPS_OF_MEMBER = R"(
 Role role_of_groups(const ScimContext& context, const std::vector<sql::Row>& rows) {
     Role out = Role::user;
     for (const sql::Row& row : rows) {
-        const payments::GroupKeys keys{row.text("name_key"), row.text("first_name_key"),
+        const accounts::GroupKeys keys{row.text("name_key"), row.text("first_name_key"),
                                        row.text("external_id")};
         out = std::max(out, names_group(context.admin_group, keys)     ? Role::admin
                             : names_group(context.auditor_group, keys) ? Role::auditor
@@ -42,7 +43,7 @@ constexpr const char* LAST_ADMIN_KEY = "scim last admin";
 /// the request comes from a former administrator's token.
 ScimResult<void> require_new_login(const ScimContext& context, User account) {
     account.role = may_give_roles(context) ? account.role : Role::user;
-    TRY_VOID(payments::forget_login_groups(context.database, account));
+    TRY_VOID(accounts::forget_login_groups(context.database, account));
     return {};
 }
 
@@ -57,7 +58,7 @@ ScimResult<bool> is_last_admin(const ScimContext& context, const User& account) 
             "SELECT id FROM people WHERE role = 'admin' AND active = 1 AND id <> $1",
             {account.id}));
     for (const sql::Row& row : others) {
-        TRY(const bool is_unclaimed, payments::is_unclaimed_import(context.database, row.text()));
+        TRY(const bool is_unclaimed, users::is_unclaimed_import(context.database, row.text()));
         if (!is_unclaimed) {
             return false;
         }
@@ -66,7 +67,7 @@ ScimResult<bool> is_last_admin(const ScimContext& context, const User& account) 
 }
 
 ScimResult<void> record_scim_event(const ScimContext& context, const Message& description) {
-    TRY_VOID(payments::record_audit_event(context.database, context.admin, description));
+    TRY_VOID(approvals::record_audit_event(context.database, context.admin, description));
     return {};
 }
 
@@ -77,15 +78,15 @@ ScimResult<void> cancel_admin_proposal(const ScimContext& context, const std::st
 }
 
 ScimResult<void> assign_group_role(const ScimContext& context, const User& account, Role role) {
-    const payments::UserUpdate change{.role = role, .source = payments::RoleSource::scim};
+    const users::UserUpdate change{.role = role, .source = users::RoleSource::scim};
     if (role == Role::admin) {
         TRY_VOID(
             record_scim_event(context, msg::scim_added_admin({.user = account_label(account)})));
         TRY_VOID(
-            payments::request_user_update(context.database, context.admin, account.id, change));
+            accounts::request_user_update(context.database, context.admin, account.id, change));
         return {};
     }
-    TRY_VOID(payments::update_user(context.database, account.id, change));
+    TRY_VOID(users::update_user(context.database, account.id, change));
     return record_scim_event(context, msg::scim_gave_role({.role = label("role", to_string(role)),
                                                            .user = account_label(account)}));
 }
@@ -99,7 +100,7 @@ bool may_give_roles(const ScimContext& context) {
 ScimResult<void> enable_account(const ScimContext& context, const std::string& account_id,
                                 bool is_proven) {
     sql::Database& database = context.database;
-    TRY(const User account, payments::find_owner(database, account_id));
+    TRY(const User account, users::find_owner(database, account_id));
     if (account.active) {
         return {};
     }
@@ -108,20 +109,20 @@ ScimResult<void> enable_account(const ScimContext& context, const std::string& a
                              "this token cannot enable its own creator; create a new token in the "
                              "wallet"));
     }
-    TRY_VOID(payments::update_user(database, account.id, {.role = Role::user, .active = true}));
+    TRY_VOID(users::update_user(database, account.id, {.role = Role::user, .active = true}));
     TRY_VOID(require_new_login(context, account));
     TRY_VOID(record_scim_event(context, msg::scim_enabled({.user = account_label(account)})));
-    TRY_VOID(payments::mark_as_rehired(database, context.admin, account, is_proven));
-    TRY(const auto directory, payments::read_provisioning(database, account.id));
+    TRY_VOID(accounts::mark_as_rehired(database, context.admin, account, is_proven));
+    TRY(const auto directory, accounts::read_provisioning(database, account.id));
     if (directory.is_admin && may_give_roles(context)) {
-        TRY_VOID(payments::propose_admin(database, context.admin, account));
+        TRY_VOID(accounts::propose_admin(database, context.admin, account));
     }
     return {};
 }
 
 ScimResult<void> disable_account(const ScimContext& context, const std::string& account_id) {
-    TRY(const User account, payments::find_owner(context.database, account_id));
-    TRY(const auto directory, payments::read_provisioning(context.database, account.id));
+    TRY(const User account, users::find_owner(context.database, account_id));
+    TRY(const auto directory, accounts::read_provisioning(context.database, account.id));
     if (directory.is_active) {
         return {};
     }
@@ -132,10 +133,10 @@ ScimResult<void> disable_account(const ScimContext& context, const std::string& 
                              "one, and let them log in first"));
     }
     TRY_VOID(
-        payments::update_user(context.database, account.id, {.role = Role::user, .active = false}));
+        users::update_user(context.database, account.id, {.role = Role::user, .active = false}));
     TRY_VOID(require_new_login(context, account));
     TRY_VOID(cancel_admin_proposal(context, account.id));
-    TRY_VOID(payments::cancel_address_change(context.database, account.id));
+    TRY_VOID(accounts::cancel_address_change(context.database, account.id));
     if (!account.active) {
         return {};
     }
@@ -157,8 +158,7 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
     TRY(const auto groups, database.run(SELECT_GROUPS_OF_MEMBER, {user_id}));
     const Role given = role_of_groups(context, groups);
     const Role earlier =
-        users.empty() ? given
-                      : payments::role_from(users[0].text("group_role")).value_or(Role::user);
+        users.empty() ? given : users::role_from(users[0].text("group_role")).value_or(Role::user);
     if (given == earlier) {
         return {};
     }
@@ -167,24 +167,24 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
                              "this token cannot give a role, because its creator is no longer an "
                              "administrator; create a new token in the wallet"));
     }
-    TRY(const User account, payments::find_owner(database, users[0].text("person")));
-    const payments::RoleGrant grant = payments::apply_group_change(
-        {account.role, account.role_source}, {payments::RoleSource::scim, earlier, given});
+    TRY(const User account, users::find_owner(database, users[0].text("person")));
+    const accounts::RoleGrant grant = accounts::apply_group_change(
+        {account.role, account.role_source}, {users::RoleSource::scim, earlier, given});
     if (earlier == Role::admin) {
         TRY(const bool is_last, is_last_admin(context, account));
         if (is_last) {
-            TRY_VOID(payments::write_metadata(database, LAST_ADMIN_KEY, user_id));
+            TRY_VOID(store::write_metadata(database, LAST_ADMIN_KEY, user_id));
             return record_scim_event(context,
                                      msg::scim_kept_last_admin({.user = account_label(account)}));
         }
         TRY_VOID(cancel_admin_proposal(context, account.id));
     }
     if (given < earlier) {
-        TRY_VOID(payments::forget_login_groups(database, account));
+        TRY_VOID(accounts::forget_login_groups(database, account));
     }
     if (grant.role == account.role && grant.source != account.role_source) {
-        TRY_VOID(payments::update_user(database, account.id,
-                                       {.role = grant.role, .source = grant.source}));
+        TRY_VOID(
+            users::update_user(database, account.id, {.role = grant.role, .source = grant.source}));
     } else if (grant.role < account.role || (grant.role > account.role && account.active)) {
         TRY_VOID(assign_group_role(context, account, grant.role));
     }
@@ -195,21 +195,21 @@ ScimResult<void> apply_group_role(const ScimContext& context, const std::string&
 
 ScimResult<void> end_kept_admin_role(const ScimContext& context) {
     sql::Database& database = context.database;
-    TRY(const std::string user_id, payments::read_metadata(database, LAST_ADMIN_KEY));
+    TRY(const std::string user_id, store::read_metadata(database, LAST_ADMIN_KEY));
     if (user_id.empty()) {
         return {};
     }
     TRY(const auto rows, database.run("SELECT person FROM scim_users WHERE id = $1", {user_id}));
     if (!rows.empty()) {
-        TRY(const User account, payments::find_owner(database, rows[0].text()));
+        TRY(const User account, users::find_owner(database, rows[0].text()));
         TRY(const bool is_last, is_last_admin(context, account));
         if (is_last) {
             return {};
         }
     }
     return sql::transact(database, [&]() -> ScimResult<void> {
-        TRY_VOID(payments::lock_users(database));
-        TRY_VOID(payments::write_metadata(database, LAST_ADMIN_KEY, ""));
+        TRY_VOID(users::lock_users(database));
+        TRY_VOID(store::write_metadata(database, LAST_ADMIN_KEY, ""));
         return apply_group_role(context, user_id);
     });
 }

@@ -11,7 +11,7 @@ namespace otento::directory {
 [[nodiscard]] bool may_give_roles(const ScimContext& context);
 
 /// Enables a disabled account, without a role. If it is still in the administrators' group, that
-/// role becomes a proposal. `is_proven` is explained at payments::mark_as_rehired().
+/// role becomes a proposal. `is_proven` is explained at accounts::mark_as_rehired().
 [[nodiscard]] ScimResult<void> enable_account(const ScimContext& context,
                                               const std::string& account_id, bool is_proven);
 /// Disables an account unless one of its SCIM users is active. Its role ends, and its coins stay.
@@ -20,8 +20,8 @@ namespace otento::directory {
                                                const std::string& account_id);
 
 /// Returns the role that a stored group gives its members.
-[[nodiscard]] ScimResult<payments::Role> role_of_group(const ScimContext& context,
-                                                       const std::string& group_id);
+[[nodiscard]] ScimResult<users::Role> role_of_group(const ScimContext& context,
+                                                    const std::string& group_id);
 /// Updates the role of a SCIM user whose groups have changed. A higher role that was assigned in
 /// the wallet stays, and so does that of the last administrator.
 [[nodiscard]] ScimResult<void> apply_group_role(const ScimContext& context,

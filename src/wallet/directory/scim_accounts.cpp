@@ -1,13 +1,13 @@
 #include <wallet/directory/scim_accounts.hpp>
 
 #include <common/base/ascii.hpp>
+#include <wallet/accounts/employees.hpp>
+#include <wallet/accounts/provisioning.hpp>
+#include <wallet/accounts/user_changes.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/directory/profiles.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/employees.hpp>
-#include <wallet/payments/provisioning.hpp>
-#include <wallet/payments/user_changes.hpp>
-#include <wallet/payments/user_emails.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_emails.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -16,13 +16,13 @@
 namespace otento::directory {
 namespace {
 
-using payments::compare_known;
-using payments::Comparison;
-using payments::EmailHolder;
-using payments::EmailState;
-using payments::Evidence;
-using payments::Match;
-using payments::User;
+using accounts::compare_known;
+using accounts::Comparison;
+using accounts::Evidence;
+using accounts::Match;
+using users::EmailHolder;
+using users::EmailState;
+using users::User;
 
 /// Each finds leavers by the value $1: an employee number, a provider ID, or a user name.
 constexpr std::string_view SELECT_LEAVERS[] = {
@@ -36,9 +36,9 @@ constexpr uint8_t FIRST_CJK_LEAD_BYTE = 0xe3;
 
 /// Returns text that fits one line of a page.
 std::string one_line(std::string_view text, size_t bytes_max) {
-    std::string out(payments::valid_prefix(payments::trim_spaces(text), bytes_max));
+    std::string out(users::valid_prefix(users::trim_spaces(text), bytes_max));
     std::ranges::replace_if(out, [](char c) { return static_cast<uint8_t>(c) < ' '; }, ' ');
-    return std::string(payments::trim_spaces(out));
+    return std::string(users::trim_spaces(out));
 }
 
 /// Returns the name that colleagues see, or an empty string if the user has no name.
@@ -49,7 +49,7 @@ std::string name_of(const Resource& user) {
         !family.empty() && static_cast<uint8_t>(family[0]) >= FIRST_CJK_LEAD_BYTE;
     for (const std::string& text : {user.text("displayName"), user.text("name", "formatted"),
                                     family_first ? family + " " + given : given + " " + family}) {
-        if (std::string name = one_line(text, payments::USER_NAME_BYTES_MAX); !name.empty()) {
+        if (std::string name = one_line(text, users::USER_NAME_BYTES_MAX); !name.empty()) {
             return name;
         }
     }
@@ -58,8 +58,8 @@ std::string name_of(const Resource& user) {
 
 /// Compares the SCIM user's name with the one that HR has given an account.
 Comparison compare_names(const User& account, const Resource& user) {
-    return compare_known(account.named_by_hr ? payments::search_form(account.name) : "",
-                         payments::search_form(name_of(user)));
+    return compare_known(account.named_by_hr ? users::search_form(account.name) : "",
+                         users::search_form(name_of(user)));
 }
 
 /// Returns true if an account with the address `email` belongs to the SCIM user.
@@ -77,10 +77,10 @@ ScimResult<bool> is_own_account(const ScimContext& context, const EmailHolder& h
     }
     // A former address may belong to a new employee by now, unless a merge made it a former one.
     // The directory has the current address of an account that it provisions.
-    TRY(const auto directory, payments::read_provisioning(context.database, holder.user.id));
-    TRY(const auto merged, payments::merged_accounts(context.database, holder.user.id));
+    TRY(const auto directory, accounts::read_provisioning(context.database, holder.user.id));
+    TRY(const auto merged, users::merged_accounts(context.database, holder.user.id));
     return !directory.has_record && std::ranges::any_of(merged, [&](const User& duplicate) {
-        return payments::normalize_email(duplicate.email) == email;
+        return users::normalize_email(duplicate.email) == email;
     });
 }
 
@@ -88,12 +88,12 @@ ScimResult<bool> is_own_account(const ScimContext& context, const EmailHolder& h
 /// @param number  The employee number that the request gives the person, or an empty string.
 ScimResult<AccountMatch> judge(const ScimContext& context, User account, std::string_view number,
                                Evidence evidence) {
-    TRY(const auto directory, payments::read_provisioning(context.database, account.id));
-    TRY(const auto employment, payments::read_employment(context.database, account.id));
-    evidence.owner_left = employment.rehire == payments::Rehire::unproven ||
+    TRY(const auto directory, accounts::read_provisioning(context.database, account.id));
+    TRY(const auto employment, accounts::read_employment(context.database, account.id));
+    evidence.owner_left = employment.rehire == accounts::Rehire::unproven ||
                           (!account.active && !directory.is_active && directory.had_record);
     evidence.employee_number = compare_known(employment.number, number);
-    TRY(evidence, payments::with_account_use(context.database, account, evidence));
+    TRY(evidence, accounts::with_account_use(context.database, account, evidence));
     // A second SCIM user for a provisioned account is rejected, whoever it describes.
     const bool is_taken = directory.is_active && !evidence.same_record;
     return AccountMatch{
@@ -109,8 +109,8 @@ ScimResult<std::vector<AccountMatch>> match_by_address(const ScimContext& contex
                                                        const Resource& user) {
     std::vector<AccountMatch> out;
     for (const std::string& email :
-         {address_of(user), payments::normalize_email(user.text("userName"))}) {
-        TRY(auto holders, payments::find_email_holders(context.database, email));
+         {address_of(user), users::normalize_email(user.text("userName"))}) {
+        TRY(auto holders, users::find_email_holders(context.database, email));
         for (EmailHolder& holder : holders) {
             TRY(const bool has_address, is_own_account(context, holder, email, user));
             if (has_address) {
@@ -137,7 +137,7 @@ ScimResult<void> match_leavers(const ScimContext& context, const Resource& user,
         }
         TRY(const auto rows, context.database.run(SELECT_LEAVERS[i], {keys[i].first}));
         for (const sql::Row& row : rows) {
-            TRY(User account, payments::find_owner(context.database, row.text()));
+            TRY(User account, users::find_owner(context.database, row.text()));
             if (!account.active) {
                 Evidence evidence = keys[i].second;
                 evidence.name = compare_names(account, user);
@@ -156,7 +156,7 @@ ScimResult<void> copy_address(const ScimContext& context, const User& account,
         return {};
     }
     const bool is_changed = email != address_of(user.before);
-    TRY(const auto holders, payments::find_email_holders(context.database, email));
+    TRY(const auto holders, users::find_email_holders(context.database, email));
     for (const EmailHolder& holder : holders) {
         if (holder.user.id == account.id) {
             // A login has already replaced the address that the SCIM user still has.
@@ -165,27 +165,27 @@ ScimResult<void> copy_address(const ScimContext& context, const User& account,
             }
         } else if (is_changed && holder.state == EmailState::current && holder.user.active) {
             TRY(const auto directory,
-                payments::read_provisioning(context.database, holder.user.id));
+                accounts::read_provisioning(context.database, holder.user.id));
             if (directory.manages_profile()) {
                 return Err(
                     ScimError(UNIQUENESS, fmt::format("another User has the address {}", email)));
             }
         }
     }
-    TRY_VOID(payments::request_address_change(context.database, context.admin, account, email));
+    TRY_VOID(accounts::request_address_change(context.database, context.admin, account, email));
     return {};
 }
 
 }  // namespace
 
 std::string address_of(const Resource& user) {
-    std::string out = payments::normalize_email(user.text("userName"));
+    std::string out = users::normalize_email(user.text("userName"));
     int best = 0;
     for (const Item& item : user.items("emails")) {
         const int rank = part_of(item, "primary") == "true"                   ? 3
                          : equal_ignoring_case(part_of(item, "type"), "work") ? 2
                                                                               : 1;
-        std::string email = payments::normalize_email(part_of(item, "value"));
+        std::string email = users::normalize_email(part_of(item, "value"));
         if (!email.empty() && rank > best) {
             out = std::move(email);
             best = rank;
@@ -210,7 +210,7 @@ ScimResult<std::optional<AccountMatch>> match_account(const ScimContext& context
 ScimResult<AccountMatch> match_linked_account(const ScimContext& context,
                                               const std::string& account_id,
                                               const UserTransition& user) {
-    TRY(User account, payments::find_owner(context.database, account_id));
+    TRY(User account, users::find_owner(context.database, account_id));
     const Evidence evidence{
         .provider_id = compare_known(user.before.text("externalId"), user.after.text("externalId")),
         .name = compare_known(name_of(user.before), name_of(user.after)),
@@ -224,30 +224,30 @@ ScimResult<AccountMatch> match_linked_account(const ScimContext& context,
 
 ScimResult<User> create_account(const ScimContext& context, const Resource& user) {
     const std::string email = address_of(user);
-    TRY(const bool is_proposed, payments::is_proposed_address(context.database, email));
+    TRY(const bool is_proposed, accounts::is_proposed_address(context.database, email));
     if (is_proposed) {
         return Err(ScimError(
             UNIQUENESS, fmt::format("the address {} waits for approval for another User", email)));
     }
     const std::string name = name_of(user);
     // The identity is that of an import, so that the account has the same key after a restore.
-    const payments::UserProfile profile{
-        .issuer = payments::IMPORT_ISSUER,
+    const users::UserProfile profile{
+        .issuer = users::IMPORT_ISSUER,
         .subject = email.empty() ? "scim " + lowercase(user.text("userName")) : email,
         .name = !name.empty()    ? name
                 : !email.empty() ? email
-                                 : one_line(user.text("userName"), payments::USER_NAME_BYTES_MAX),
+                                 : one_line(user.text("userName"), users::USER_NAME_BYTES_MAX),
         .email = email,
         .email_verified = true};
-    TRY_VOID(payments::release_imported_identity(context.database, profile.subject));
-    TRY(const auto key, payments::create_account_key(context.database, context.signer, profile));
-    TRY(User account, payments::insert_user(context.database, profile, key));
+    TRY_VOID(accounts::release_imported_identity(context.database, profile.subject));
+    TRY(const auto key, users::create_account_key(context.database, context.signer, profile));
+    TRY(User account, users::insert_user(context.database, profile, key));
     return account;
 }
 
 ScimResult<void> copy_attributes(const ScimContext& context, const std::string& account_id,
                                  const UserTransition& user) {
-    TRY(const User before, payments::find_owner(context.database, account_id));
+    TRY(const User before, users::find_owner(context.database, account_id));
     User after = before;
     // An unchanged name does not replace one that an import has supplied since.
     if (std::string name = name_of(user.after);
@@ -260,13 +260,13 @@ ScimResult<void> copy_attributes(const ScimContext& context, const std::string& 
     }
     const std::string& department = user.after.text("department");
     if (!department.empty() || !user.before.text("department").empty()) {
-        after.department = one_line(department, payments::DEPARTMENT_BYTES_MAX);
+        after.department = one_line(department, accounts::DEPARTMENT_BYTES_MAX);
     }
     if (after.name != before.name || after.named_by_hr != before.named_by_hr ||
         after.department != before.department) {
-        TRY_VOID(payments::save_user_details(context.database, before, after));
+        TRY_VOID(users::save_user_details(context.database, before, after));
         if (!user.before.values.empty()) {
-            TRY_VOID(payments::record_audit_event(
+            TRY_VOID(approvals::record_audit_event(
                 context.database, context.admin,
                 msg::scim_changed_profile({.department = after.department,
                                            .name = after.name,

@@ -2,8 +2,8 @@
 // function must run in transact_on_users().
 #pragma once
 
+#include <wallet/accounts/account_match.hpp>
 #include <wallet/directory/scim_store.hpp>
-#include <wallet/payments/account_match.hpp>
 
 namespace otento::directory {
 
@@ -13,8 +13,8 @@ namespace otento::directory {
 
 /// An account, and whether it belongs to the person whom a SCIM user describes.
 struct AccountMatch {
-    payments::User account{};
-    payments::Match match = payments::Match::other_person;
+    users::User account{};
+    accounts::Match match = accounts::Match::other_person;
     /// True if SCIM has deactivated the account's owner, who has not logged in since.
     bool owner_left = false;
     /// True if the employee number shows that a new user at the provider is the account's owner.
@@ -25,8 +25,8 @@ struct AccountMatch {
 [[nodiscard]] ScimResult<std::optional<AccountMatch>> match_account(const ScimContext& context,
                                                                     const Resource& user);
 /// Creates an account that the first login with the user's address claims.
-[[nodiscard]] ScimResult<payments::User> create_account(const ScimContext& context,
-                                                        const Resource& user);
+[[nodiscard]] ScimResult<users::User> create_account(const ScimContext& context,
+                                                     const Resource& user);
 
 struct UserTransition {
     const Resource& before;  ///< Has no values for a new SCIM user.
@@ -43,6 +43,6 @@ struct UserTransition {
                                                const UserTransition& user);
 
 /// Names an account in the audit log.
-[[nodiscard]] std::string account_label(const payments::User& account);
+[[nodiscard]] std::string account_label(const users::User& account);
 
 }  // namespace otento::directory

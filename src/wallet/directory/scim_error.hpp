@@ -2,6 +2,7 @@
 #pragma once
 
 #include <wallet/messages/error.hpp>
+#include <wallet/sql/database.hpp>
 
 namespace otento::directory {
 

@@ -2,7 +2,7 @@
 
 #include <common/base/ascii.hpp>
 #include <common/jsonrpc/json.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -56,7 +56,7 @@ class FilterParser {
     }
 
     [[nodiscard]] ScimResult<void> check_text() const {
-        if (payments::valid_prefix(text_, FILTER_BYTES_MAX) != text_) {
+        if (users::valid_prefix(text_, FILTER_BYTES_MAX) != text_) {
             return Err(ScimError(
                 error_type_, fmt::format("a filter or path must be UTF-8 text of at most {} bytes",
                                          FILTER_BYTES_MAX)));

@@ -1,7 +1,7 @@
 #include <wallet/directory/scim_groups.hpp>
 
 #include <wallet/directory/scim_access.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <set>
 
@@ -103,7 +103,7 @@ ScimResult<void> write_members(const ScimContext& context, std::string_view stat
 /// Changes the members of a group whose attributes are already stored, and updates their roles.
 /// @param earlier_role  The role that the group gave before the request.
 ScimResult<void> change_members(const ScimContext& context, const Resource& group,
-                                MemberChange change, payments::Role earlier_role) {
+                                MemberChange change, users::Role earlier_role) {
     const std::string& id = group.text("id");
     if (change.removes_others) {
         TRY(const auto current, member_ids(context, id));
@@ -116,17 +116,16 @@ ScimResult<void> change_members(const ScimContext& context, const Resource& grou
     TRY_VOID(write_members(context, INSERT_MEMBER, id, change.added));
     TRY_VOID(write_members(context, "DELETE FROM scim_members WHERE group_id = $1 AND member = $2",
                            id, change.removed));
-    TRY(const payments::Role role, role_of_group(context, id));
+    TRY(const users::Role role, role_of_group(context, id));
     // Promotions come first, so that a successor can replace the last administrator.
     if (role != earlier_role) {
         TRY(const auto all, member_ids(context, id));
         TRY_VOID(apply_group_roles(context, all));
-    } else if (role != payments::Role::user &&
-               (may_give_roles(context) || change.removed.empty())) {
+    } else if (role != users::Role::user && (may_give_roles(context) || change.removed.empty())) {
         // A promotion that the token may not make must not hold up the removals.
         TRY_VOID(apply_group_roles(context, change.added));
     }
-    if (earlier_role != payments::Role::user) {
+    if (earlier_role != users::Role::user) {
         TRY_VOID(apply_group_roles(context, change.removed));
     }
     return {};
@@ -144,17 +143,17 @@ MemberChange take_members(Resource& group) {
 
 ScimResult<std::string> create_scim_group(const ScimContext& context, Resource group) {
     MemberChange change = take_members(group);
-    group.set("id", payments::new_id());
+    group.set("id", store::new_id());
     TRY(auto values, row_values(context, group));
     TRY_VOID(context.database.run(INSERT_SCIM_GROUP, std::move(values)));
-    TRY_VOID(change_members(context, group, std::move(change), payments::Role::user));
+    TRY_VOID(change_members(context, group, std::move(change), users::Role::user));
     return group.text("id");
 }
 
 ScimResult<void> replace_scim_group(const ScimContext& context, const Resource& before,
                                     Resource after) {
     MemberChange change = take_members(after);
-    TRY(const payments::Role earlier, role_of_group(context, before.text("id")));
+    TRY(const users::Role earlier, role_of_group(context, before.text("id")));
     TRY_VOID(update_resource(context, after));
     return change_members(context, after, std::move(change), earlier);
 }
@@ -171,13 +170,13 @@ ScimResult<void> patch_scim_group(const ScimContext& context, const Resource& gr
         }
     }
     TRY(const Resource after, apply_patch(group, others));
-    TRY(const payments::Role earlier, role_of_group(context, group.text("id")));
+    TRY(const users::Role earlier, role_of_group(context, group.text("id")));
     TRY_VOID(update_resource(context, after));
     return change_members(context, after, std::move(change), earlier);
 }
 
 ScimResult<void> delete_scim_group(const ScimContext& context, const Resource& group) {
-    TRY(const payments::Role role, role_of_group(context, group.text("id")));
+    TRY(const users::Role role, role_of_group(context, group.text("id")));
     TRY_VOID(change_members(context, group, {.removes_others = true}, role));
     TRY_VOID(context.database.run("DELETE FROM scim_groups WHERE id = $1", {group.text("id")}));
     return {};

@@ -1,7 +1,7 @@
 #include <wallet/directory/scim_patch.hpp>
 
 #include <common/base/ascii.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -284,7 +284,7 @@ ScimResult<Resource> apply_patch(Resource resource, std::span<const PatchOperati
         }
     }
     std::erase_if(resource.values, [](const auto& pair) { return pair.second.empty(); });
-    if (payments::trim_spaces(resource.text(resource.type->key)).empty()) {
+    if (users::trim_spaces(resource.text(resource.type->key)).empty()) {
         return Err(ScimError(INVALID_VALUE, fmt::format("{} is required", resource.type->key)));
     }
     return resource;

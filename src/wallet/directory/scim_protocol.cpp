@@ -5,7 +5,7 @@
 #include <wallet/directory/scim_discovery.hpp>
 #include <wallet/directory/scim_groups.hpp>
 #include <wallet/directory/scim_users.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -103,8 +103,7 @@ class ScimParameters {
         for (paths = paths.substr(0, FILTER_BYTES_MAX); !paths.empty();) {
             const std::string_view path = paths.substr(0, paths.find(','));
             paths.remove_prefix(std::min(paths.size(), path.size() + 1));
-            std::ranges::copy(expand_path(type, payments::trim_spaces(path)),
-                              std::back_inserter(out));
+            std::ranges::copy(expand_path(type, users::trim_spaces(path)), std::back_inserter(out));
         }
         return out;
     }
@@ -294,7 +293,7 @@ ScimResponse respond_to_scim(const ScimContext& context, const net::HttpRequest&
     const std::string id = api::url_decode(path.substr(std::min(path.size(), endpoint.size() + 1)));
     const auto is = [&](std::string_view name) {
         return equal_ignoring_case(endpoint, name) &&
-               payments::valid_prefix(id, SCIM_VALUE_BYTES_MAX) == id;
+               users::valid_prefix(id, SCIM_VALUE_BYTES_MAX) == id;
     };
     const ResourceType* const types[] = {&USER_TYPE, &GROUP_TYPE};
     for (const ResourceType* type : types) {

@@ -17,15 +17,15 @@ std::string_view path_of(const net::HttpRequest& http) {
 }
 
 /// Returns the administrator who created the request's token. Sessions and API tokens do not count.
-ScimResult<payments::User> authenticate_scim(api::Context& context, const net::HttpRequest& http) {
+ScimResult<users::User> authenticate_scim(api::Context& context, const net::HttpRequest& http) {
     TRY(const auto lease, context.database_pool.acquire());
     const std::string_view header = http.authorization;
-    std::optional<payments::User> admin;
+    std::optional<users::User> admin;
     if (equal_ignoring_case(header.substr(0, BEARER_SCHEME.size()), BEARER_SCHEME)) {
         TRY(admin, use_scim_token(*lease, header.substr(BEARER_SCHEME.size())));
     }
     if (!admin) {
-        api::report_rejection(context, *lease, payments::RejectionReason::invalid_api_token);
+        api::report_rejection(context, *lease, users::RejectionReason::invalid_api_token);
         return Err(ScimError(401, "send the wallet's current SCIM token as a bearer token"));
     }
     if (!context.access.rate_limiter.admit(std::string(SCIM_PATH),
@@ -37,7 +37,7 @@ ScimResult<payments::User> authenticate_scim(api::Context& context, const net::H
 }
 
 ScimResult<net::HttpResponse> run_scim_request(api::Context& context, const net::HttpRequest& http,
-                                               const payments::User& admin) {
+                                               const users::User& admin) {
     TRY(const auto lease, context.database_pool.acquire());
     const api::Settings& settings = context.settings;
     // Without a public URL, locations are relative to the host.

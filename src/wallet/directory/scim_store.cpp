@@ -3,7 +3,7 @@
 #include <common/base/clock.hpp>
 #include <common/base/utc_time.hpp>
 #include <wallet/directory/scim_patch.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <fmt/format.h>
 
@@ -304,7 +304,7 @@ ScimResult<std::vector<sql::Value>> row_values(const ScimContext& context,
     jsonrpc::Writer document;
     write_resource(document, stored, {});
     return std::vector<sql::Value>{id, name_key, resource.text("externalId"), document.take(),
-                                   static_cast<int64_t>(payments::now_ms())};
+                                   static_cast<int64_t>(store::now_ms())};
 }
 
 ScimResult<void> update_resource(const ScimContext& context, const Resource& resource) {

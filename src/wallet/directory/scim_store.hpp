@@ -2,7 +2,7 @@
 #pragma once
 
 #include <wallet/directory/scim_resource.hpp>
-#include <wallet/payments/users.hpp>
+#include <wallet/users/users.hpp>
 
 namespace otento::directory {
 
@@ -11,7 +11,7 @@ struct ScimContext {
     sql::Database& database;
     custody::Signer& signer;
     /// The administrator who created the token. Audit events and proposals carry their name.
-    const payments::User& admin;
+    const users::User& admin;
     std::string_view admin_group{};
     std::string_view auditor_group{};
     std::string base_url{};  ///< The URL of the SCIM endpoint, without a slash at its end.
@@ -48,11 +48,11 @@ struct ResourcePage {
 [[nodiscard]] ScimResult<void> update_resource(const ScimContext& context,
                                                const Resource& resource);
 
-/// Runs `work` in a transaction that holds the lock of payments::lock_users().
+/// Runs `work` in a transaction that holds the lock of users::lock_users().
 template <typename Work>
 auto transact_on_users(const ScimContext& context, const Work& work) -> decltype(work()) {
     return sql::transact(context.database, [&]() -> decltype(work()) {
-        TRY_VOID(payments::lock_users(context.database));
+        TRY_VOID(users::lock_users(context.database));
         return work();
     });
 }

@@ -2,14 +2,14 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
+#include <wallet/approvals/approval_limit.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/directory/profiles.hpp>
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/audit_log.hpp>
 
 namespace otento::directory {
 namespace {
 
-using payments::User;
+using users::User;
 
 /// The precision of the time of the last request, which spares most reads a write.
 constexpr int64_t TOKEN_USE_PRECISION_MS = 10'000;
@@ -21,24 +21,24 @@ std::string hash_of_scim_token(std::string_view token) {
 }  // namespace
 
 Outcome<std::string> create_scim_token(sql::Database& database, const User& admin) {
-    return payments::transact_as_admin(database, [&]() -> Outcome<std::string> {
-        std::string token = "otento_scim_" + payments::new_id() + payments::new_id();
+    return approvals::transact_as_admin(database, [&]() -> Outcome<std::string> {
+        std::string token = "otento_scim_" + store::new_id() + store::new_id();
         TRY_VOID(database.run("DELETE FROM scim_tokens"));
         TRY_VOID(database.run(
             "INSERT INTO scim_tokens(hash, person, created_ms, used_ms) VALUES ($1, $2, $3, 0)",
-            {hash_of_scim_token(token), admin.id, static_cast<int64_t>(payments::now_ms())}));
-        TRY_VOID(payments::record_audit_event(database, admin, msg::created_scim_token()));
+            {hash_of_scim_token(token), admin.id, static_cast<int64_t>(store::now_ms())}));
+        TRY_VOID(approvals::record_audit_event(database, admin, msg::created_scim_token()));
         return token;
     });
 }
 
 Outcome<void> delete_scim_token(sql::Database& database, const User& admin) {
-    return payments::transact_as_admin(database, [&]() -> Outcome<void> {
+    return approvals::transact_as_admin(database, [&]() -> Outcome<void> {
         TRY(const auto deleted, database.run("DELETE FROM scim_tokens RETURNING hash"));
         if (deleted.empty()) {
             return {};
         }
-        return payments::record_audit_event(database, admin, msg::disabled_scim());
+        return approvals::record_audit_event(database, admin, msg::disabled_scim());
     });
 }
 
@@ -49,11 +49,11 @@ Outcome<std::optional<User>> use_scim_token(sql::Database& database, std::string
     if (rows.empty()) {
         return std::optional<User>{};
     }
-    const auto now = static_cast<int64_t>(payments::now_ms());
+    const auto now = static_cast<int64_t>(store::now_ms());
     if (now - rows[0].number("used_ms") >= TOKEN_USE_PRECISION_MS) {
         TRY_VOID(database.run("UPDATE scim_tokens SET used_ms = $2 WHERE hash = $1", {hash, now}));
     }
-    TRY(User creator, payments::find_owner(database, rows[0].text("person")));
+    TRY(User creator, users::find_owner(database, rows[0].text("person")));
     return std::optional(std::move(creator));
 }
 
@@ -63,7 +63,7 @@ Outcome<ScimStatus> read_scim_status(sql::Database& database) {
     ScimStatus out{.users = counts[0].natural("users"), .groups = counts[0].natural("user_groups")};
     TRY(const auto rows, database.run("SELECT person, created_ms, used_ms FROM scim_tokens"));
     if (!rows.empty()) {
-        TRY(out.creator, payments::find_owner(database, rows[0].text("person")));
+        TRY(out.creator, users::find_owner(database, rows[0].text("person")));
         out.created_ms = rows[0].natural("created_ms");
         out.last_request_ms = rows[0].natural("used_ms");
     }

@@ -1,9 +1,9 @@
 #include <wallet/directory/scim_users.hpp>
 
+#include <wallet/accounts/user_changes.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/directory/scim_access.hpp>
 #include <wallet/directory/scim_accounts.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/user_changes.hpp>
 
 #include <fmt/format.h>
 
@@ -13,7 +13,7 @@
 namespace otento::directory {
 namespace {
 
-using payments::Match;
+using accounts::Match;
 
 constexpr std::string_view INSERT_SCIM_USER = R"(
     INSERT INTO scim_users(id, name_key, external_id, document, created_ms, modified_ms, person,
@@ -48,7 +48,7 @@ ScimResult<void> index_emails(const ScimContext& context, const Resource& user) 
 
 /// Frees an account for a new SCIM user. Identity providers keep a leaver as an inactive user for a
 /// while, and may create another one when the person returns.
-ScimResult<void> delete_inactive_users(const ScimContext& context, const payments::User& account,
+ScimResult<void> delete_inactive_users(const ScimContext& context, const users::User& account,
                                        bool is_active) {
     TRY(const auto rows,
         context.database.run("SELECT id, active FROM scim_users WHERE person = $1", {account.id}));
@@ -67,34 +67,33 @@ ScimResult<void> delete_inactive_users(const ScimContext& context, const payment
 /// Records that an account had this SCIM user, under the ID `record_id`. Returns the account's ID.
 ScimResult<std::string> remember_user(const ScimContext& context, const Resource& user,
                                       const std::string& record_id) {
-    TRY(const auto rows,
-        context.database.run(REMEMBER_DELETED_USER,
-                             {user.text("id"), user.text("employeeNumber"),
-                              static_cast<int64_t>(payments::now_ms()), record_id}));
+    TRY(const auto rows, context.database.run(REMEMBER_DELETED_USER,
+                                              {user.text("id"), user.text("employeeNumber"),
+                                               static_cast<int64_t>(store::now_ms()), record_id}));
     return rows[0].text();
 }
 
 /// Returns the account for a new person: the matching one, or else a new one. It reports a
 /// conflict to the administrators.
-ScimResult<payments::User> choose_account(const ScimContext& context, const Resource& user,
-                                          const std::optional<AccountMatch>& found) {
+ScimResult<users::User> choose_account(const ScimContext& context, const Resource& user,
+                                       const std::optional<AccountMatch>& found) {
     if (found && found->match == Match::same_person) {
         TRY_VOID(delete_inactive_users(context, found->account, user.text("active") != "false"));
         return found->account;
     }
-    TRY(payments::User account, create_account(context, user));
+    TRY(users::User account, create_account(context, user));
     if (found && found->match == Match::conflict) {
-        TRY_VOID(payments::report_conflict(context.database, found->account, account));
+        TRY_VOID(accounts::report_conflict(context.database, found->account, account));
     }
     return account;
 }
 
 /// Gives a newly linked account the state and the attributes of its SCIM user.
-ScimResult<void> start_provisioning(const ScimContext& context, const payments::User& account,
+ScimResult<void> start_provisioning(const ScimContext& context, const users::User& account,
                                     const Resource& user, const std::optional<AccountMatch>& found,
                                     bool is_active) {
-    TRY_VOID(payments::record_audit_event(context.database, context.admin,
-                                          msg::scim_provisioned({.user = account_label(account)})));
+    TRY_VOID(approvals::record_audit_event(
+        context.database, context.admin, msg::scim_provisioned({.user = account_label(account)})));
     // An account that an administrator has disabled stays disabled.
     if (!is_active) {
         TRY_VOID(disable_account(context, account.id));
@@ -110,7 +109,7 @@ ScimResult<void> start_provisioning(const ScimContext& context, const payments::
 ScimResult<void> detach_account(const ScimContext& context, const UserTransition& user,
                                 const AccountMatch& linked, bool is_active) {
     const std::string& id = user.after.text("id");
-    TRY_VOID(remember_user(context, user.before, payments::new_id()));
+    TRY_VOID(remember_user(context, user.before, store::new_id()));
     TRY_VOID(context.database.run("DELETE FROM scim_members WHERE member = $1", {id}));
     TRY_VOID(context.database.run(
         "UPDATE scim_users SET person = '', active = 1, group_role = 'user' WHERE id = $1", {id}));
@@ -119,7 +118,7 @@ ScimResult<void> detach_account(const ScimContext& context, const UserTransition
     if (linked.match == Match::conflict && (!found || found->account.id == linked.account.id)) {
         found = linked;
     }
-    TRY(const payments::User account, choose_account(context, user.after, found));
+    TRY(const users::User account, choose_account(context, user.after, found));
     TRY_VOID(update_resource(context, user.after));
     TRY_VOID(context.database.run("UPDATE scim_users SET person = $2, active = $3 WHERE id = $1",
                                   {id, account.id, int64_t{is_active}}));
@@ -134,9 +133,9 @@ ScimResult<std::string> create_scim_user(const ScimContext& context, Resource us
     // A duplicate name is rejected before an inactive user with that name could be deleted.
     TRY_VOID(row_values(context, user));
     TRY(const auto found, match_account(context, user));
-    TRY(const payments::User account, choose_account(context, user, found));
+    TRY(const users::User account, choose_account(context, user, found));
     TRY(const auto used, context.database.run(SELECT_USED_ID, {account.id}));
-    user.set("id", used.empty() ? account.id : payments::new_id());
+    user.set("id", used.empty() ? account.id : store::new_id());
     TRY(auto values, row_values(context, user));
     values.insert(values.end(), {account.id, int64_t{is_active}});
     TRY_VOID(context.database.run(INSERT_SCIM_USER, std::move(values)));
@@ -173,7 +172,7 @@ ScimResult<void> update_scim_user(const ScimContext& context, const Resource& be
     } else if (!was_active) {
         TRY_VOID(enable_account(context, account_id, linked.is_proven));
     } else if (linked.owner_left && linked.is_proven) {
-        TRY_VOID(payments::mark_as_rehired(context.database, context.admin, linked.account, true));
+        TRY_VOID(accounts::mark_as_rehired(context.database, context.admin, linked.account, true));
     }
     return copy_attributes(context, account_id, user);
 }

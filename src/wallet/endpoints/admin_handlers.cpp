@@ -1,7 +1,7 @@
 // Handlers with which administrators manage the coin supply and bonus allowances.
 #include <wallet/endpoints/handlers.hpp>
 
-#include <wallet/payments/admin.hpp>
+#include <wallet/approvals/admin.hpp>
 
 namespace otento::endpoints {
 namespace {
@@ -17,13 +17,13 @@ struct SupplyChange : Input {
 template <Kind KIND>
 Outcome<api::Operation> post_supply_change(Request& request, const SupplyChange& in) {
     TRY(const auto submission,
-        payments::change_supply(request.admin_context(), KIND, in.person, in.amount, in.message));
+        approvals::change_supply(request.admin_context(), KIND, in.person, in.amount, in.message));
     return api::respond_to_submission(request, submission);
 }
 
 template <Kind KIND>
 Outcome<api::Operation> post_coin_control(Request& request) {
-    TRY(const auto submission, payments::control_coin(request.admin_context(), KIND));
+    TRY(const auto submission, approvals::control_coin(request.admin_context(), KIND));
     return api::respond_to_submission(request, submission);
 }
 
@@ -35,7 +35,7 @@ struct Allowances : Input {
 
 Outcome<api::Operation> post_allowances(Request& request, const Allowances& in) {
     TRY(const auto submission,
-        payments::grant_allowances(request.admin_context(), in.people, in.amount));
+        approvals::grant_allowances(request.admin_context(), in.people, in.amount));
     return api::respond_to_submission(request, submission);
 }
 

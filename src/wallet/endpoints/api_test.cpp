@@ -9,8 +9,8 @@
 #include <wallet/custody/local_signer.hpp>
 #include <wallet/endpoints/feature.hpp>
 #include <wallet/history/feature.hpp>
-#include <wallet/payments/schema.hpp>
 #include <wallet/payroll/feature.hpp>
+#include <wallet/store/schema.hpp>
 
 #include <gtest/gtest.h>
 
@@ -104,10 +104,10 @@ class ApiTest : public ::testing::Test {
                 Hash{}, custody::PolicyOptions{.chain_id = 1337, .user_daily_limit = 1'000},
                 clock)};
         database = *sql::open_database(settings.database);
-        EXPECT_TRUE(payments::prepare_tables(*database));
-        context = std::make_unique<Context>(settings, payments::Coin{.symbol = "SUN"});
-        admin = log_in("Aoi", payments::Role::admin);
-        user = log_in("Emi", payments::Role::user);
+        EXPECT_TRUE(users::prepare_tables(*database));
+        context = std::make_unique<Context>(settings, store::Coin{.symbol = "SUN"});
+        admin = log_in("Aoi", users::Role::admin);
+        user = log_in("Emi", users::Role::user);
     }
     ~ApiTest() override {
         context.reset();
@@ -115,14 +115,14 @@ class ApiTest : public ::testing::Test {
         std::filesystem::remove_all(folder);
     }
 
-    Client log_in(const std::string& name, payments::Role role) {
-        const auto account = *payments::register_user(
+    Client log_in(const std::string& name, users::Role role) {
+        const auto account = *accounts::register_user(
             *database, context->signer(),
             {.issuer = "demo", .subject = name, .name = name, .role = role});
-        const std::string token = *payments::begin_session(*database, account);
+        const std::string token = *users::begin_session(*database, account);
         return {.id = account.id,
                 .cookie = "otento_session=" + token,
-                .csrf = (*payments::find_session(*database, token))->csrf};
+                .csrf = (*users::find_session(*database, token))->csrf};
     }
     /// Sends a POST if there is a body, or else a GET. Status 0 means that the response is
     /// deferred.
@@ -293,7 +293,7 @@ TEST_F(ApiTest, reads_fields_strictly) {
     EXPECT_EQ(field(set_active(R"("true")"), "active"), "true");
     // Disabling the user has ended their session.
     EXPECT_EQ(error_of(send(user, "/api/users")), "403 AUTHENTICATION_REQUIRED");
-    user = log_in("Emi", payments::Role::user);
+    user = log_in("Emi", users::Role::user);
     for (const char* body :
          {R"({"name":null,"scopes":["read"]})", R"({"name":"a","scopes":[null]})",
           R"({"name":"\u0000","scopes":["read"]})",

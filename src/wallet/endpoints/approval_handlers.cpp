@@ -2,7 +2,7 @@
 #include <wallet/endpoints/handlers.hpp>
 
 #include <wallet/api/features.hpp>
-#include <wallet/payments/approvals.hpp>
+#include <wallet/approvals/approvals.hpp>
 #include <wallet/payroll/handlers.hpp>
 
 #include <ranges>
@@ -15,11 +15,11 @@ struct NewLimit : Input {
 };
 
 Outcome<api::Progress> post_approval_limit(Request& request, const NewLimit& in) {
-    TRY(const auto submission, payments::set_approval_limit(request.admin_context(), in.limit));
+    TRY(const auto submission, approvals::set_approval_limit(request.admin_context(), in.limit));
     return api::progress_of(submission);
 }
 
-struct Usage : payments::LimitUsage {};
+struct Usage : approvals::LimitUsage {};
 void describe(Output& out, const Usage& usage) {
     const auto remaining = usage.limit ? std::optional(usage.remaining()) : std::nullopt;
     out.type("LimitUsage").field("limit", api::BlankAmount{usage.limit}, "Empty if none is set");
@@ -29,16 +29,16 @@ void describe(Output& out, const Usage& usage) {
 
 Outcome<Usage> get_approval_limit(Request& request) {
     TRY(const auto usage,
-        payments::read_limit_usage(request.database, request.caller().id, payments::now_ms()));
+        approvals::read_limit_usage(request.database, request.caller().id, store::now_ms()));
     return Usage{usage};
 }
 
-struct ListedProposal : payments::Proposal {
+struct ListedProposal : approvals::Proposal {
     Message description{};
     std::vector<std::string> recipients{};
 };
 void describe(Output& out, const ListedProposal& proposal) {
-    const payments::Action& action = proposal.action;
+    const approvals::Action& action = proposal.action;
     out.type("Proposal").field("id", proposal.id).field("by", proposal.proposer_name);
     out.field("kind", action.kind,
               "mint, burn, grant, payroll, limit, schedule, raise, reversal, refund or leaver");
@@ -52,13 +52,13 @@ void describe(Output& out, const ListedProposal& proposal) {
 }
 
 Outcome<std::vector<ListedProposal>> get_proposals(Request& request) {
-    TRY(auto proposals, payments::list_proposals(request.database));
+    TRY(auto proposals, approvals::list_proposals(request.database));
     auto out = api::views_of<ListedProposal>(std::move(proposals));
     for (ListedProposal& one : out) {
-        TRY(one.description, payments::describe_action(request.admin_context(), one.action));
-        TRY(const auto ids, payments::proposal_recipients(request.database, one.id));
+        TRY(one.description, approvals::describe_action(request.admin_context(), one.action));
+        TRY(const auto ids, approvals::proposal_recipients(request.database, one.id));
         for (const std::string& id : ids | std::views::take(payments::RECIPIENTS_MAX)) {
-            TRY(one.recipients.emplace_back(), payments::user_label(request.database, id));
+            TRY(one.recipients.emplace_back(), approvals::user_label(request.database, id));
         }
     }
     return out;
@@ -76,29 +76,29 @@ const api::ProposalKind* find_proposal_kind(std::string_view name) {
     return nullptr;
 }
 
-using Approval = api::Sent<payments::Payment, api::Progress, payments::PayrollBatch>;
+using Approval = api::Sent<payments::Payment, api::Progress, payroll::PayrollBatch>;
 Outcome<Approval> post_approval(Request& request, const ProposalId& in) {
     const auto carry_out =
-        [&](const payments::AuditRecord& record) -> Outcome<payments::Submission> {
+        [&](const approvals::AuditRecord& record) -> Outcome<approvals::Submission> {
         if (const api::ProposalKind* kind = find_proposal_kind(record.action.kind)) {
             return kind->carry_out(request, record);
         }
-        return Err(payments::unknown_proposal_kind());
+        return Err(approvals::unknown_proposal_kind());
     };
     TRY(const auto submission,
-        payments::approve_proposal(request.admin_context(), in.id, carry_out));
+        approvals::approve_proposal(request.admin_context(), in.id, carry_out));
     if (!submission.payroll_name.empty()) {
         TRY(const auto batch, payroll::start_paying(request, submission.payroll_name));
         return Approval(request.send(batch));
     }
-    TRY(const std::string name, payments::find_action_kind(request.database, in.id));
+    TRY(const std::string name, approvals::find_action_kind(request.database, in.id));
     const api::ProposalKind* const kind = find_proposal_kind(name);
     return Approval(
         (kind != nullptr ? kind->respond : api::respond_to_submission)(request, submission));
 }
 
 Outcome<api::Nothing> post_withdrawal(Request& request, const ProposalId& in) {
-    TRY_VOID(payments::withdraw_proposal(request.admin_context(), in.id));
+    TRY_VOID(approvals::withdraw_proposal(request.admin_context(), in.id));
     return api::Nothing{};
 }
 

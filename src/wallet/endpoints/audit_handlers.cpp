@@ -1,9 +1,9 @@
 // Handlers for auditors: the audit log and rejected requests.
 #include <wallet/endpoints/handlers.hpp>
 
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/company.hpp>
+#include <wallet/users/company.hpp>
 
 namespace otento::endpoints {
 namespace {
@@ -12,7 +12,7 @@ constexpr int64_t AUDIT_ROWS_MAX = 500;
 constexpr int64_t AUDIT_EXPORT_PAGE = 5'000;
 constexpr size_t AUDIT_EXPORT_ROWS_MAX = 200'000;
 
-struct ListedRejection : payments::Rejection {};
+struct ListedRejection : users::Rejection {};
 void describe(Output& out, const ListedRejection& rejection) {
     out.type("Rejection", "The rejected requests of one hour, reason and user");
     out.field("what", rejection.description).field("by", rejection.user_name, "Empty if unknown");
@@ -21,18 +21,18 @@ void describe(Output& out, const ListedRejection& rejection) {
 }
 
 Outcome<std::vector<ListedRejection>> get_rejections(Request& request) {
-    TRY(auto rejections, payments::list_rejections(request.database, AUDIT_ROWS_MAX));
+    TRY(auto rejections, users::list_rejections(request.database, AUDIT_ROWS_MAX));
     return api::views_of<ListedRejection>(std::move(rejections));
 }
 
 /// Returns the amount of an event, or nothing if its action has none.
-std::optional<uint256> event_amount(const payments::Action& action) {
+std::optional<uint256> event_amount(const approvals::Action& action) {
     const bool may_be_zero =
-        action.kind == payments::LIMIT_ACTION || action.kind == to_string(payments::Kind::grant);
+        action.kind == approvals::LIMIT_ACTION || action.kind == to_string(payments::Kind::grant);
     return action.amount.is_zero() && !may_be_zero ? std::nullopt : std::optional(action.amount);
 }
 
-struct ListedEvent : payments::AuditEvent {};
+struct ListedEvent : approvals::AuditEvent {};
 void describe(Output& out, const ListedEvent& event) {
     out.type("AuditEvent").field("id", event.cursor).field("by", event.admin_name);
     out.field("byEmail", event.admin_email).field("deed", event.description, "The description");
@@ -49,7 +49,7 @@ void describe(Output& out, const ListedEvent& event) {
 }
 
 struct EventSearch : Input {
-    payments::AuditQuery query{
+    approvals::AuditQuery query{
         .text = optional("find", "Text to search for in names, email addresses and descriptions"),
         .before = optional("before", "List the events before the one with this 'id'")};
 };
@@ -59,13 +59,13 @@ struct EventPage : EventSearch {
 
 Outcome<std::vector<ListedEvent>> get_audit_events(Request& request, const EventPage& in) {
     const auto limit = static_cast<int64_t>(in.limit.value_or(AUDIT_ROWS_MAX));
-    TRY(auto events, payments::list_audit_events(request.database, limit, in.query));
+    TRY(auto events, approvals::list_audit_events(request.database, limit, in.query));
     return api::views_of<ListedEvent>(std::move(events));
 }
 
 /// Returns a row for programs, or else a translated one. That ends with the English description,
 /// which is the record that counts.
-std::vector<std::string> audit_row(const payments::AuditEvent& event, const Request& request,
+std::vector<std::string> audit_row(const approvals::AuditEvent& event, const Request& request,
                                    const cctz::time_zone& zone) {
     const auto sum = event_amount(event.action);
     const std::string amount = sum ? money::format_amount(*sum, request.context.coin.decimals) : "";
@@ -75,7 +75,7 @@ std::vector<std::string> audit_row(const payments::AuditEvent& event, const Requ
     const std::string user = money::text_cell(event.user_name);
     const Language language = request.language();
     if (language == Language{}) {
-        return {payments::format_time("%Y-%m-%d %H:%M:%S", event.at_ms, cctz::utc_time_zone()),
+        return {users::format_time("%Y-%m-%d %H:%M:%S", event.at_ms, cctz::utc_time_zone()),
                 admin,
                 event.admin_email,
                 event.step,
@@ -88,7 +88,7 @@ std::vector<std::string> audit_row(const payments::AuditEvent& event, const Requ
                 event.description.english(),
                 event.cursor};
     }
-    return {payments::format_time(msg::export_time_format().in(language), event.at_ms, zone),
+    return {users::format_time(msg::export_time_format().in(language), event.at_ms, zone),
             admin,
             event.admin_email,
             event.description.in(language),
@@ -102,18 +102,18 @@ std::vector<std::string> audit_row(const payments::AuditEvent& event, const Requ
 }
 
 Outcome<net::HttpResponse> get_audit_events_csv(Request& request, const EventSearch& in) {
-    TRY(const auto company, payments::read_company(request.database));
+    TRY(const auto company, users::read_company(request.database));
     const cctz::time_zone zone = company.zone();
     money::Table rows{money::headings(
         request.language() == Language{}
             ? "time (UTC),administrator,email,step,action,proposed by,user,amount,people,outcome,"
               "description,id"
             : msg::audit_headings({.zone = company.time_zone}).in(request.language()))};
-    payments::AuditQuery query = in.query;
+    approvals::AuditQuery query = in.query;
     for (bool more = true; more;) {
         TRY(const auto events,
-            payments::list_audit_events(request.database, AUDIT_EXPORT_PAGE, query));
-        for (const payments::AuditEvent& event : events) {
+            approvals::list_audit_events(request.database, AUDIT_EXPORT_PAGE, query));
+        for (const approvals::AuditEvent& event : events) {
             rows.push_back(audit_row(event, request, zone));
             query.before = event.cursor;
         }

@@ -46,10 +46,10 @@ payments::IndexStatus settled_status(const api::Context& context) {
     constexpr uint64_t NEARLY_CURRENT_BLOCKS = 16;
     constexpr uint64_t WAIT_MS = 5'000;
     constexpr std::chrono::milliseconds POLL{10};
-    for (const uint64_t deadline_ms = payments::now_ms() + WAIT_MS;;) {
+    for (const uint64_t deadline_ms = store::now_ms() + WAIT_MS;;) {
         payments::IndexStatus index = context.outbox.status();
         if (!index.behind || !index.problem.empty() ||
-            index.blocks_behind() > NEARLY_CURRENT_BLOCKS || payments::now_ms() >= deadline_ms) {
+            index.blocks_behind() > NEARLY_CURRENT_BLOCKS || store::now_ms() >= deadline_ms) {
             return index;
         }
         std::this_thread::sleep_for(POLL);

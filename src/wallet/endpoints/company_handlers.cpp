@@ -2,21 +2,21 @@
 #include <wallet/endpoints/handlers.hpp>
 
 #include <common/jsonrpc/response.hpp>
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/company.hpp>
-#include <wallet/payments/images.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/approvals/approval_limit.hpp>
+#include <wallet/approvals/audit_log.hpp>
+#include <wallet/users/company.hpp>
+#include <wallet/users/images.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
 namespace otento::endpoints {
 namespace {
 
-using payments::Company;
-using payments::Setting;
+using users::Company;
+using users::Setting;
 
-struct ShownValue : payments::CompanyValue {};
+struct ShownValue : users::CompanyValue {};
 void describe(Output& out, const ShownValue& value) {
     const auto japanese = value.names.find("ja");
     out.type("CompanyValue").field("id", value.id).field("name", value.name);
@@ -26,9 +26,9 @@ void describe(Output& out, const ShownValue& value) {
 
 struct ShownCompany : Company {};
 void describe(Output& out, const ShownCompany& company) {
-    out.type("Company").field("logo", payments::image_url(company.logo), "A path, or empty");
+    out.type("Company").field("logo", users::image_url(company.logo), "A path, or empty");
     out.field("language", company.language.code, "The default language");
-    for (const Setting& setting : payments::SETTINGS) {
+    for (const Setting& setting : users::SETTINGS) {
         if (setting.number != nullptr) {
             out.field(setting.name, company.*setting.number, setting.description);
         } else if (setting.choices.empty()) {
@@ -42,22 +42,22 @@ void describe(Output& out, const ShownCompany& company) {
 }
 
 Outcome<ShownCompany> get_company(Request& request) {
-    TRY(Company company, payments::read_company(request.database));
+    TRY(Company company, users::read_company(request.database));
     company.coin_name = company.coin_name_or(request.context.coin);
     return ShownCompany{std::move(company)};
 }
 
 /// Parses an element of the field `values`: an object, or an ID and two names separated by tabs.
-payments::CompanyValue parse_company_value(std::string_view text) {
+users::CompanyValue parse_company_value(std::string_view text) {
     const auto trimmed = [](std::string_view part) {
-        return std::string(payments::trim_spaces(part));
+        return std::string(users::trim_spaces(part));
     };
     const auto next = [&] {
         const std::string_view part = text.substr(0, text.find('\t'));
         text.remove_prefix(std::min(text.size(), part.size() + 1));
         return trimmed(part);
     };
-    payments::CompanyValue out;
+    users::CompanyValue out;
     if (const auto json = jsonrpc::parse(std::string(text)); json && json->root().is_object()) {
         const jsonrpc::Value root = json->root();
         out = {trimmed(jsonrpc::text_of(root, "id")), trimmed(jsonrpc::text_of(root, "name"))};
@@ -87,14 +87,14 @@ struct CompanyChange : Input {
 
     [[nodiscard]] std::map<std::string_view, std::string> read_settings() const {
         std::map<std::string_view, std::string> out;
-        for (const Setting& one : payments::SETTINGS) {
+        for (const Setting& one : users::SETTINGS) {
             if (one.number != nullptr) {
                 if (const auto value = number(one.name, one.description, 0, one.max)) {
                     out[one.name] = std::to_string(*value);
                 }
             } else if (one.choices.empty()) {
                 if (const auto value = change(one.name, one.description)) {
-                    out[one.name] = payments::trim_spaces(*value);
+                    out[one.name] = users::trim_spaces(*value);
                 }
             } else if (auto value = choice(one.name, one.description, one.choices);
                        !value.empty()) {
@@ -106,8 +106,8 @@ struct CompanyChange : Input {
 };
 
 Outcome<ShownCompany> post_company(Request& request, const CompanyChange& in) {
-    return payments::transact_as_admin(request.database, [&]() -> Outcome<ShownCompany> {
-        TRY(Company company, payments::read_company(request.database));
+    return approvals::transact_as_admin(request.database, [&]() -> Outcome<ShownCompany> {
+        TRY(Company company, users::read_company(request.database));
         std::vector<std::string> changes;
         for (const auto& [name, value] : in.settings) {
             company.set(name, value);
@@ -119,7 +119,7 @@ Outcome<ShownCompany> post_company(Request& request, const CompanyChange& in) {
         }
         if (in.logo) {
             TRY(company.logo,
-                payments::replace_image(request.database, "company", company.logo, *in.logo));
+                users::replace_image(request.database, "company", company.logo, *in.logo));
             changes.emplace_back("logo");
         }
         if (in.values) {
@@ -129,8 +129,8 @@ Outcome<ShownCompany> post_company(Request& request, const CompanyChange& in) {
             changes.emplace_back("values");
         }
         std::ranges::sort(changes);
-        TRY_VOID(payments::write_company(request.database, company));
-        TRY_VOID(payments::record_audit_event(
+        TRY_VOID(users::write_company(request.database, company));
+        TRY_VOID(approvals::record_audit_event(
             request.database, request.caller(),
             msg::changed_settings({.changes = fmt::format("{}", fmt::join(changes, ", "))})));
         return get_company(request);
@@ -142,7 +142,7 @@ struct ImageId : Input {
 };
 
 Outcome<net::HttpResponse> get_image(Request& request, const ImageId& in) {
-    TRY(auto image, payments::find_image(request.database, in.id));
+    TRY(auto image, users::find_image(request.database, in.id));
     if (!image) {
         return fail(ROUTE_NOT_FOUND, msg::picture_not_found());
     }

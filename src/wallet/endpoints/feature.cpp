@@ -1,10 +1,10 @@
 #include <wallet/endpoints/feature.hpp>
 
+#include <wallet/accounts/merges.hpp>
 #include <wallet/api/access.hpp>
 #include <wallet/api/balances.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/endpoints/handlers.hpp>
-#include <wallet/payments/merges.hpp>
 
 namespace otento::endpoints {
 namespace {
@@ -14,18 +14,18 @@ Outcome<bool> sweep_merged_coins(api::Context& context, sql::Database& database)
         TRY(const auto words, context.call_coin({coin::balance_of(address), coin::paused()}));
         return words[1].is_zero() ? words[0] : uint256{};
     };
-    return payments::sweep_merged_accounts(database, context.signer(), context.coin, balance_of);
+    return accounts::sweep_merged_accounts(database, context.signer(), context.coin, balance_of);
 }
 
 Outcome<bool> end_old_roles(api::Context& context, sql::Database& database) {
-    TRY_VOID(payments::end_unconfirmed_roles(database, context.settings.access.login,
-                                             payments::now_ms()));
+    TRY_VOID(
+        accounts::end_unconfirmed_roles(database, context.settings.access.login, store::now_ms()));
     return false;
 }
 
 /// Repeats the check at the start, which a separate signer may have missed or may fail later.
 Outcome<bool> check_signer(api::Context& context, sql::Database& database) {
-    TRY_VOID(payments::check_master_key(database, context.signer()));
+    TRY_VOID(users::check_master_key(database, context.signer()));
     return false;
 }
 

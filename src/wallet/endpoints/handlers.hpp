@@ -10,7 +10,7 @@ using api::Input;
 using api::Key;
 using api::Output;
 using api::Request;
-using payments::User;
+using users::User;
 
 void add_admin_routes(api::Routes& routes);
 void add_approval_routes(api::Routes& routes);

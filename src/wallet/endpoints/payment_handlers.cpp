@@ -1,7 +1,7 @@
 // Handlers that create payments and bonuses, and stream changes.
 #include <wallet/endpoints/handlers.hpp>
 
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
 
 #include <charconv>
 
@@ -29,7 +29,7 @@ Outcome<api::Sent<>> get_live(Request& request, const Subscribe& in) {
                                     .feed = in.feed == "1",
                                     .respond = request.send.respond,
                                     .notifications = in.notifications == "1"},
-                                   payments::now_ms());
+                                   store::now_ms());
     return api::Sent<>{};
 }
 
@@ -66,7 +66,7 @@ Outcome<api::Sent<Payment>> post_bonus(Request& request, const SingleBonus& in) 
                      .category = in.category,
                      .note = in.message,
                      .state = Payment::State::failed,
-                     .created_ms = payments::now_ms()};
+                     .created_ms = store::now_ms()};
     TRY_VOID(request.context.intake.give_bonus(
         {.giver = request.caller(),
          .recipients = {in.to},

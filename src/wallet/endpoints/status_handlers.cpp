@@ -2,7 +2,7 @@
 #include <wallet/endpoints/handlers.hpp>
 
 #include <common/cli/version.hpp>
-#include <wallet/payments/payroll_queue.hpp>
+#include <wallet/payroll/payroll_queue.hpp>
 
 #include <fmt/format.h>
 
@@ -33,7 +33,7 @@ Outcome<Status> get_status(Request& request) {
     out.head = out.index.hanging
                    ? Err(out.index.problem)
                    : request.context.with_node([](coin::NodeClient& node) { return node.head(); });
-    TRY(const uint64_t queued, payments::count_queued_lines(request.database));
+    TRY(const uint64_t queued, payroll::count_queued_lines(request.database));
     TRY(out.backlog, payments::read_backlog(request.database));
     if (out.backlog.count != 0) {
         TRY(const Message error, payments::read_backlog_error(request.database));

@@ -12,17 +12,17 @@ struct TokenTerms : TokenName {
         list("scopes",
              "One or more of read, pay, bonus, metrics and admin. The scope office is a "
              "deprecated alias of admin");
-    uint64_t days = number("days", "Its lifetime; 90 by default", 1, payments::TOKEN_DAYS_MAX)
-                        .value_or(payments::TOKEN_DAYS_DEFAULT);
+    uint64_t days = number("days", "Its lifetime; 90 by default", 1, users::TOKEN_DAYS_MAX)
+                        .value_or(users::TOKEN_DAYS_DEFAULT);
 };
 
 Outcome<api::NewToken> post_token(Request& request, const TokenTerms& in) {
     TRY(std::string token,
-        payments::create_token(request.database, request.caller(), in.name, in.scopes, in.days));
+        users::create_token(request.database, request.caller(), in.name, in.scopes, in.days));
     return api::NewToken{std::move(token)};
 }
 
-struct ListedToken : payments::Token {};
+struct ListedToken : users::Token {};
 void describe(Output& out, const ListedToken& token) {
     out.type("Token")
         .field("name", token.name)
@@ -31,12 +31,12 @@ void describe(Output& out, const ListedToken& token) {
 }
 
 Outcome<std::vector<ListedToken>> get_tokens(Request& request) {
-    TRY(auto tokens, payments::list_tokens(request.database, request.caller()));
+    TRY(auto tokens, users::list_tokens(request.database, request.caller()));
     return api::views_of<ListedToken>(std::move(tokens));
 }
 
 Outcome<api::Nothing> post_token_revocation(Request& request, const TokenName& in) {
-    TRY_VOID(payments::revoke_token(request.database, request.caller(), in.name));
+    TRY_VOID(users::revoke_token(request.database, request.caller(), in.name));
     return api::Nothing{};
 }
 

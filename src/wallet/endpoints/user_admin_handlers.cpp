@@ -1,10 +1,10 @@
 // Handlers with which administrators import, change and merge users.
 #include <wallet/endpoints/handlers.hpp>
 
+#include <wallet/accounts/csv_import.hpp>
+#include <wallet/accounts/user_changes.hpp>
 #include <wallet/api/uploads.hpp>
-#include <wallet/payments/csv_import.hpp>
-#include <wallet/payments/user_changes.hpp>
-#include <wallet/payments/user_emails.hpp>
+#include <wallet/users/user_emails.hpp>
 
 namespace otento::endpoints {
 namespace {
@@ -13,7 +13,7 @@ using api::Progress;
 
 constexpr int64_t DUPLICATE_GROUPS_MAX = 200;
 
-struct Imported : payments::ImportSummary {};
+struct Imported : accounts::ImportSummary {};
 void describe(Output& out, const Imported& summary) {
     out.type("Imported").field("people", summary.rows, "The number of rows in the file");
     out.field("created", summary.created).field("updated", summary.updated);
@@ -22,28 +22,28 @@ void describe(Output& out, const Imported& summary) {
 Outcome<Imported> post_user_import(Request& request, const api::Upload& in) {
     Bytes buffer;
     TRY(const table::File file, in.file(buffer));
-    TRY(const auto summary, payments::import_users(request.admin_context(), file));
+    TRY(const auto summary, accounts::import_users(request.admin_context(), file));
     return Imported{summary};
 }
 
 struct UserFields : Input {
     std::string person = required("person", "The user's ID");
-    payments::UserUpdate update{
-        .role = payments::role_from(choice("role", "The new role", "user|auditor|admin")),
+    users::UserUpdate update{
+        .role = users::role_from(choice("role", "The new role", "user|auditor|admin")),
         .active = flag("active", "true enables the account, false disables it")};
     std::optional<std::string> department = change("department", "Empty removes the department");
 };
 
-Outcome<payments::UserChangeResult> apply_user_fields(const Request& request,
+Outcome<accounts::UserChangeResult> apply_user_fields(const Request& request,
                                                       const UserFields& in) {
     if (in.department) {
-        TRY(User user, payments::change_department(request.database, request.caller(), in.person,
+        TRY(User user, accounts::change_department(request.database, request.caller(), in.person,
                                                    *in.department));
         if (!in.update.role && !in.update.active) {
-            return payments::UserChangeResult{.user = std::move(user)};
+            return accounts::UserChangeResult{.user = std::move(user)};
         }
     }
-    return payments::request_user_update(request.database, request.caller(), in.person, in.update);
+    return accounts::request_user_update(request.database, request.caller(), in.person, in.update);
 }
 
 using UserOrProposal = api::Sent<User, Progress>;
@@ -56,7 +56,7 @@ Outcome<UserOrProposal> post_user_update(Request& request, const UserFields& in)
                : UserOrProposal(request.send(Progress{"proposed", result.proposal_id}));
 }
 
-struct Duplicates : payments::DuplicateGroup {
+struct Duplicates : users::DuplicateGroup {
     std::optional<std::string> next{};
 };
 void describe(Output& out, const Duplicates& group) {
@@ -69,8 +69,7 @@ struct DuplicatesPage : Input {
 };
 
 Outcome<std::vector<Duplicates>> get_duplicates(Request& request, const DuplicatesPage& in) {
-    TRY(auto groups,
-        payments::list_duplicates(request.database, in.after, DUPLICATE_GROUPS_MAX + 1));
+    TRY(auto groups, users::list_duplicates(request.database, in.after, DUPLICATE_GROUPS_MAX + 1));
     auto out = api::views_of<Duplicates>(std::move(groups));
     if (std::ssize(out) > DUPLICATE_GROUPS_MAX) {
         out.pop_back();
@@ -80,19 +79,19 @@ Outcome<std::vector<Duplicates>> get_duplicates(Request& request, const Duplicat
 }
 
 struct MergeFields : Input {
-    payments::MergeRequest merge{
+    accounts::MergeRequest merge{
         .duplicate_id = required("duplicate", "The ID of the account that is closed"),
         .kept_id = required("into", "The ID of the account that is kept")};
 };
 
 Outcome<Progress> post_merge(Request& request, const MergeFields& in) {
-    TRY(const auto result, payments::request_merge(request.database, request.caller(), in.merge));
+    TRY(const auto result, accounts::request_merge(request.database, request.caller(), in.merge));
     request.context.wake_jobs();
     return result.proposal_id.empty() ? Progress{"merged"}
                                       : Progress{"proposed", result.proposal_id};
 }
 
-struct UserChange : payments::UserProposal {};
+struct UserChange : accounts::UserProposal {};
 void describe(Output& out, const UserChange& change) {
     const char* const kind = change.kept ? "merge" : change.email.empty() ? "admin" : "address";
     out.type("UserChange")
@@ -103,21 +102,21 @@ void describe(Output& out, const UserChange& change) {
 }
 
 Outcome<std::vector<UserChange>> get_user_proposals(Request& request) {
-    TRY(auto proposals, payments::list_user_proposals(request.database));
+    TRY(auto proposals, accounts::list_user_proposals(request.database));
     return api::views_of<UserChange>(std::move(proposals));
 }
 
 using UserApproval = api::Sent<api::Nothing, Progress>;
 Outcome<UserApproval> post_user_approval(Request& request, const ProposalId& in) {
     TRY(const std::string id,
-        payments::approve_user_proposal(request.database, request.caller(), in.id));
+        accounts::approve_user_proposal(request.database, request.caller(), in.id));
     request.context.wake_jobs();
     return id.empty() ? UserApproval(request.send(api::Nothing{}))
                       : UserApproval(request.send(Progress{"proposed", id}));
 }
 
 Outcome<api::Nothing> post_user_withdrawal(Request& request, const ProposalId& in) {
-    TRY_VOID(payments::withdraw_user_proposal(request.database, request.caller(), in.id));
+    TRY_VOID(accounts::withdraw_user_proposal(request.database, request.caller(), in.id));
     return api::Nothing{};
 }
 

@@ -3,7 +3,7 @@
 
 #include <wallet/api/balances.hpp>
 #include <wallet/api/login.hpp>
-#include <wallet/payments/user_search.hpp>
+#include <wallet/users/user_search.hpp>
 
 #include <fmt/format.h>
 
@@ -40,7 +40,7 @@ Outcome<void> check_demo_request(const Request& request) {
 }
 
 struct Start {
-    payments::Coin coin{};
+    store::Coin coin{};
     std::string_view login{};
     std::vector<User> demo_users{};
 };
@@ -58,7 +58,7 @@ Outcome<Start> get_start(Request& request) {
     const api::Settings& settings = request.context.settings;
     Start out{request.context.coin, settings.demo ? "demo" : settings.provider ? "openid" : "none"};
     if (check_demo_request(request)) {
-        TRY(out.demo_users, payments::list_demo_users(request.database));
+        TRY(out.demo_users, users::list_demo_users(request.database));
     }
     return out;
 }
@@ -78,26 +78,26 @@ struct DemoLogin : Input {
 
 Outcome<SessionChange> post_demo_login(Request& request, const DemoLogin& in) {
     TRY_VOID(check_demo_request(request));
-    TRY(const auto user, payments::find_user(request.database, in.person));
-    if (!user || !user->active || user->id == payments::TREASURY_ID) {
+    TRY(const auto user, users::find_user(request.database, in.person));
+    if (!user || !user->active || user->id == users::TREASURY_ID) {
         return fail(USER_NOT_FOUND, msg::user_unavailable());
     }
-    TRY(const bool is_demo_user, payments::allows_demo_login(request.database, *user));
+    TRY(const bool is_demo_user, users::allows_demo_login(request.database, *user));
     if (!is_demo_user) {
         return fail(DEMO_LOGIN_DISABLED, msg::demo_real_account());
     }
-    TRY(std::string token, payments::begin_session(request.database, *user));
+    TRY(std::string token, users::begin_session(request.database, *user));
     return SessionChange{std::move(token)};
 }
 
 Outcome<SessionChange> post_logout(Request& request) {
-    TRY_VOID(payments::end_session(request.database,
-                                   api::cookie_value(request.http.cookie, api::SESSION_COOKIE)));
+    TRY_VOID(users::end_session(request.database,
+                                api::cookie_value(request.http.cookie, api::SESSION_COOKIE)));
     return SessionChange{};
 }
 
 struct Me {
-    payments::Session session{};
+    users::Session session{};
     uint64_t changes = 0;
     api::Balances balances{};
 };
@@ -142,12 +142,12 @@ void describe(Output& out, const ListedUser& user) {
 template <bool FOR_ADMIN>
 Outcome<std::vector<ListedUser>> get_users(Request& request, const UserSearch<FOR_ADMIN>& in) {
     TRY(auto page,
-        payments::list_users(request.database, {.text = in.text,
-                                                .include_disabled = FOR_ADMIN,
-                                                .limit = static_cast<int64_t>(in.limit),
-                                                .after = in.after,
-                                                .excluded_id = FOR_ADMIN ? "" : request.caller().id,
-                                                .cache = &request.context.user_texts}));
+        users::list_users(request.database, {.text = in.text,
+                                             .include_disabled = FOR_ADMIN,
+                                             .limit = static_cast<int64_t>(in.limit),
+                                             .after = in.after,
+                                             .excluded_id = FOR_ADMIN ? "" : request.caller().id,
+                                             .cache = &request.context.user_texts}));
     auto out = api::views_of<ListedUser>(std::move(page.users));
     if (!page.next.empty() && !out.empty()) {
         out.back().next = page.next;

@@ -3,8 +3,8 @@
 
 #include <common/base/utc_time.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/company.hpp>
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
+#include <wallet/users/company.hpp>
 
 namespace otento::history {
 namespace {
@@ -18,22 +18,22 @@ struct Movement {
 };
 
 /// A bonus creates its coins, so it comes from the giver's allowance and not from their balance.
-Movement movement_of(const payments::Entry& entry) {
+Movement movement_of(const Entry& entry) {
     const bool incoming = !entry.outgoing || entry.from.address == entry.to.address;
     return {.received = incoming ? entry.amount : uint256{},
             .sent = entry.outgoing && entry.kind != "bonus" ? entry.amount : uint256{}};
 }
 
 /// Adds up the entries that `filter` selects.
-Outcome<Movement> sum_of_entries(const Request& request, payments::HistoryFilter filter) {
+Outcome<Movement> sum_of_entries(const Request& request, HistoryFilter filter) {
     Movement out;
     for (;;) {
-        TRY(const auto entries, payments::read_merged_history(request.database, request.caller(),
-                                                              filter, EXPORTED_MAX));
+        TRY(const auto entries,
+            read_merged_history(request.database, request.caller(), filter, EXPORTED_MAX));
         if (entries.empty()) {
             return out;
         }
-        for (const payments::Entry& entry : entries) {
+        for (const Entry& entry : entries) {
             const Movement movement = movement_of(entry);
             out = {.received = out.received + movement.received, .sent = out.sent + movement.sent};
         }
@@ -46,12 +46,12 @@ std::string history_cell(const uint256& amount, unsigned decimals) {
     return amount.is_zero() ? std::string() : money::format_amount(amount, decimals);
 }
 
-uint256 allowance_used_by(const payments::Entry& entry) {
+uint256 allowance_used_by(const Entry& entry) {
     return entry.outgoing && entry.kind == "bonus" ? entry.amount : uint256{};
 }
 
 /// Returns a row for programs. Spreadsheets refer to columns by position, so new ones go last.
-std::vector<std::string> history_row(const payments::Entry& entry, unsigned decimals) {
+std::vector<std::string> history_row(const Entry& entry, unsigned decimals) {
     const Movement movement = movement_of(entry);
     return {utc_time_text(entry.at_ms / 1000),
             entry.kind,
@@ -74,9 +74,9 @@ constexpr std::string_view HISTORY_HEADINGS =
 enum HistoryColumn { TIME, KIND, FROM, TO, RECEIVED, SENT, CATEGORY, MESSAGE, TYPE };
 
 /// Replaces the codes in a row with words. The column `type` then tells the entry's state.
-void translate_row(std::vector<std::string>& row, const payments::Entry& entry,
-                   const payments::Company& company, Language language) {
-    const bool is_reaction = entry.kind == "bonus" && entry.category == payments::REACTION_CATEGORY;
+void translate_row(std::vector<std::string>& row, const Entry& entry, const users::Company& company,
+                   Language language) {
+    const bool is_reaction = entry.kind == "bonus" && entry.category == store::REACTION_CATEGORY;
     const std::string treasury = msg::treasury_name().in(language);
     row[KIND] = label("entry", is_reaction ? "reaction" : entry.type).in(language);
     row[FROM] = entry.type == "mint" ? treasury : row[FROM];
@@ -90,9 +90,9 @@ void translate_row(std::vector<std::string>& row, const payments::Entry& entry,
 }
 
 Outcome<net::HttpResponse> get_history_csv(Request& request, const HistorySearch& in) {
-    TRY(payments::HistoryFilter filter, in.filter(request.database));
+    TRY(HistoryFilter filter, in.filter(request.database));
     TRY(const auto entries, read_own_history(request, filter, EXPORTED_MAX));
-    TRY(const auto company, payments::read_company(request.database));
+    TRY(const auto company, users::read_company(request.database));
     const unsigned decimals = request.context.coin.decimals;
     const Language language = request.language();
     const bool translates = language != Language{};
@@ -101,10 +101,10 @@ Outcome<net::HttpResponse> get_history_csv(Request& request, const HistorySearch
     money::Table table{
         money::headings(translates ? msg::history_headings({.zone = company.time_zone}).in(language)
                                    : HISTORY_HEADINGS)};
-    for (const payments::Entry& entry : entries) {
+    for (const Entry& entry : entries) {
         std::vector<std::string>& row = table.emplace_back(history_row(entry, decimals));
         if (translates) {
-            row[TIME] = payments::format_time(time_format, entry.at_ms, zone);
+            row[TIME] = users::format_time(time_format, entry.at_ms, zone);
             translate_row(row, entry, company, language);
         }
     }

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <wallet/api/responses.hpp>
-#include <wallet/payments/merged_history.hpp>
+#include <wallet/history/merged_history.hpp>
 
 namespace otento::history {
 
@@ -14,7 +14,7 @@ void add_export_routes(api::Routes& routes);
 void add_proof_routes(api::Routes& routes);
 
 struct TimeRange : api::Input {
-    payments::HistoryFilter range{
+    HistoryFilter range{
         .from_ms =
             number("from", "The start of the time range, inclusive", 0, INT64_MAX).value_or(0),
         .to_ms = number("to", "Its end, exclusive", 0, INT64_MAX).value_or(INT64_MAX),
@@ -25,11 +25,12 @@ struct HistorySearch : TimeRange {
     std::string person =
         optional("person", "Selects the entries with this user as the other party");
 
-    [[nodiscard]] Outcome<payments::HistoryFilter> filter(sql::Database& database) const;
+    [[nodiscard]] Outcome<HistoryFilter> filter(sql::Database& database) const;
 };
 
 /// Reads the caller's history. Only administrators get the messages of hidden posts.
-[[nodiscard]] Outcome<std::vector<payments::Entry>> read_own_history(
-    const Request& request, const payments::HistoryFilter& filter, int64_t limit);
+[[nodiscard]] Outcome<std::vector<Entry>> read_own_history(const Request& request,
+                                                           const HistoryFilter& filter,
+                                                           int64_t limit);
 
 }  // namespace otento::history

@@ -3,43 +3,24 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/api/access.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/images.hpp>
-
-namespace otento::api {
-static void describe(api::Output& out, const payments::Entry& entry) {
-    out.type("Entry").field("cursor", entry.cursor);
-    out.field("kind", api::OneOf{entry.kind, "transfer|bonus"}, "Mints and burns are transfers");
-    out.field("type", api::OneOf{entry.type, "transfer|bonus|mint|burn"});
-    out.field("id", entry.payment_id).field("transaction", entry.transaction);
-    out.field("fromId", entry.from.id).field("fromAddress", entry.from.address);
-    out.field("toId", entry.to.id).field("toAddress", entry.to.address);
-    out.field("from", entry.sender).field("to", entry.receiver).field("outgoing", entry.outgoing);
-    out.field("amount", entry.amount).field("category", entry.category);
-    out.field("message", entry.note).field("atMs", entry.at_ms);
-    out.field("fromPicture", payments::image_url(entry.from.picture));
-    out.field("toPicture", payments::image_url(entry.to.picture));
-    out.field("post", entry.post).field("hidden", entry.hidden).field("reversed", entry.reversed);
-}
-
-}  // namespace otento::api
+#include <wallet/store/events.hpp>
+#include <wallet/users/images.hpp>
 
 namespace otento::history {
 namespace {
 
-using payments::Entry;
-using payments::User;
+using users::User;
 
 constexpr int64_t HISTORY_PAGE_SIZE = 50;
 
 /// Removes the ledger addresses of other users, unless the caller may see them.
 void hide_colleague_addresses(const Request& request, std::vector<Entry>& entries) {
-    if (request.caller().role != payments::Role::user ||
+    if (request.caller().role != users::Role::user ||
         request.context.settings.access.shows_addresses()) {
         return;
     }
     for (Entry& entry : entries) {
-        for (payments::Party* party : {&entry.from, &entry.to}) {
+        for (Party* party : {&entry.from, &entry.to}) {
             if (!party->id.empty() && party->id != request.caller().id) {
                 party->address.clear();
             }
@@ -48,7 +29,7 @@ void hide_colleague_addresses(const Request& request, std::vector<Entry>& entrie
 }
 
 Outcome<std::vector<Entry>> get_feed(Request& request, const TimeRange& in) {
-    TRY(auto entries, payments::read_feed(request.database, in.range, HISTORY_PAGE_SIZE));
+    TRY(auto entries, read_feed(request.database, in.range, HISTORY_PAGE_SIZE));
     hide_colleague_addresses(request, entries);
     return entries;
 }
@@ -63,10 +44,9 @@ struct UserHistorySearch : HistorySearch {
 };
 
 Outcome<std::vector<Entry>> get_user_history(Request& request, const UserHistorySearch& in) {
-    TRY(const User user, payments::find_owner(request.database, in.user));
+    TRY(const User user, users::find_owner(request.database, in.user));
     TRY(const auto filter, in.filter(request.database));
-    TRY(auto entries,
-        payments::read_merged_history(request.database, user, filter, HISTORY_PAGE_SIZE));
+    TRY(auto entries, read_merged_history(request.database, user, filter, HISTORY_PAGE_SIZE));
     for (Entry& entry : entries) {
         entry.note = entry.kind == "bonus" ? entry.note : "";
     }
@@ -83,15 +63,15 @@ Outcome<payments::Payment> get_payment(Request& request, const PaymentId& in) {
     const bool is_party = payment && (payment->user == caller.id || payment->receiver == caller.id);
     if (payment && !is_party) {
         api::report_rejection(request.context, request.database,
-                              payments::RejectionReason::foreign_payment, caller.id);
+                              users::RejectionReason::foreign_payment, caller.id);
         request.context.wake_jobs();
     }
     if (!is_party) {
         return fail(PAYMENT_NOT_FOUND, msg::payment_not_found());
     }
-    if (payment->kind == payments::Kind::bonus && caller.role != payments::Role::admin) {
+    if (payment->kind == payments::Kind::bonus && caller.role != users::Role::admin) {
         TRY(const bool hidden,
-            payments::is_message_hidden(request.database, to_hex0x(payment->transaction)));
+            social::is_message_hidden(request.database, to_hex0x(payment->transaction)));
         payment->note = hidden ? "" : payment->note;
     }
     return *std::move(payment);
@@ -99,9 +79,24 @@ Outcome<payments::Payment> get_payment(Request& request, const PaymentId& in) {
 
 }  // namespace
 
-Outcome<payments::HistoryFilter> HistorySearch::filter(sql::Database& database) const {
+static void describe(api::Output& out, const Entry& entry) {
+    out.type("Entry").field("cursor", entry.cursor);
+    out.field("kind", api::OneOf{entry.kind, "transfer|bonus"}, "Mints and burns are transfers");
+    out.field("type", api::OneOf{entry.type, "transfer|bonus|mint|burn"});
+    out.field("id", entry.payment_id).field("transaction", entry.transaction);
+    out.field("fromId", entry.from.id).field("fromAddress", entry.from.address);
+    out.field("toId", entry.to.id).field("toAddress", entry.to.address);
+    out.field("from", entry.sender).field("to", entry.receiver).field("outgoing", entry.outgoing);
+    out.field("amount", entry.amount).field("category", entry.category);
+    out.field("message", entry.note).field("atMs", entry.at_ms);
+    out.field("fromPicture", users::image_url(entry.from.picture));
+    out.field("toPicture", users::image_url(entry.to.picture));
+    out.field("post", entry.post).field("hidden", entry.hidden).field("reversed", entry.reversed);
+}
+
+Outcome<HistoryFilter> HistorySearch::filter(sql::Database& database) const {
     using enum payments::EntryType;
-    payments::HistoryFilter out = range;
+    HistoryFilter out = range;
     if (!kind.empty()) {
         out.type = kind == "bonus"  ? bonus
                    : kind == "mint" ? mint
@@ -109,8 +104,8 @@ Outcome<payments::HistoryFilter> HistorySearch::filter(sql::Database& database) 
                                     : transfer;
     }
     if (!person.empty()) {
-        TRY(const User other, payments::find_owner(database, person));
-        TRY(const auto duplicates, payments::merged_accounts(database, other.id));
+        TRY(const User other, users::find_owner(database, person));
+        TRY(const auto duplicates, users::merged_accounts(database, other.id));
         out.counterparts.push_back(other.address);
         for (const User& duplicate : duplicates) {
             out.counterparts.push_back(duplicate.address);
@@ -119,15 +114,14 @@ Outcome<payments::HistoryFilter> HistorySearch::filter(sql::Database& database) 
     return out;
 }
 
-Outcome<std::vector<Entry>> read_own_history(const Request& request,
-                                             const payments::HistoryFilter& filter, int64_t limit) {
-    TRY(auto entries,
-        payments::read_merged_history(request.database, request.caller(), filter, limit));
-    const bool is_admin = request.caller().role == payments::Role::admin;
+Outcome<std::vector<Entry>> read_own_history(const Request& request, const HistoryFilter& filter,
+                                             int64_t limit) {
+    TRY(auto entries, read_merged_history(request.database, request.caller(), filter, limit));
+    const bool is_admin = request.caller().role == users::Role::admin;
     for (Entry& entry : entries) {
         if (entry.hidden && !is_admin) {
             entry.note.clear();
-            entry.category = entry.category == payments::REACTION_CATEGORY ? entry.category : "";
+            entry.category = entry.category == store::REACTION_CATEGORY ? entry.category : "";
         }
     }
     hide_colleague_addresses(request, entries);

@@ -2,7 +2,7 @@
 #include <wallet/history/handlers.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/proofs.hpp>
+#include <wallet/history/proofs.hpp>
 
 namespace otento::history {
 namespace {
@@ -32,7 +32,7 @@ Outcome<net::HttpResponse> get_transaction_proof(Request& request, const ProvenT
         return fail(INVALID_REQUEST, msg::hash_invalid());
     }
     TRY(std::string proof, request.context.with_node([&](coin::NodeClient& node) {
-        return payments::prove_transaction(request.database, node, request.caller(), *hash);
+        return prove_transaction(request.database, node, request.caller(), *hash);
     }));
     return api::download(std::move(proof), "text/plain",
                          "transaction-" + to_hex(*hash).substr(0, 8) + ".tlog-proof");
@@ -40,7 +40,7 @@ Outcome<net::HttpResponse> get_transaction_proof(Request& request, const ProvenT
 
 Outcome<net::HttpResponse> get_balance_proof(Request& request) {
     TRY(std::string proof, request.context.with_node([&](coin::NodeClient& node) {
-        return payments::prove_balance(node, request.context.coin.contract, request.caller());
+        return prove_balance(node, request.context.coin.contract, request.caller());
     }));
     return api::download(std::move(proof), "text/plain", "balance.tlog-proof");
 }

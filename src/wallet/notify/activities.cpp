@@ -1,9 +1,9 @@
 #include <wallet/notify/activities.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/history.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/payments/entries.hpp>
+#include <wallet/store/events.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <fmt/format.h>
 
@@ -12,7 +12,7 @@
 namespace otento::notify {
 namespace {
 
-using payments::User;
+using users::User;
 
 constexpr std::string_view SELECT_CURSOR = R"(
     SELECT block, position, at_ms, (SELECT since_ms FROM notification_state) AS since_ms
@@ -74,16 +74,16 @@ Outcome<void> load_users(sql::Database& database, std::string_view column, UserM
     for (const auto& [key, user] : users) {
         keys.push_back({key});
     }
-    TRY(const auto results, database.run_each(payments::select_users(fmt::format(
-                                                  "FROM people p WHERE p.{} = $1", column)),
-                                              std::move(keys)));
+    TRY(const auto results,
+        database.run_each(users::select_users(fmt::format("FROM people p WHERE p.{} = $1", column)),
+                          std::move(keys)));
     auto rows = results.begin();
     for (auto& [key, user] : users) {
-        if (!rows->empty() && rows->front().text("id") != payments::TREASURY_ID) {
-            user = payments::user_from_row(rows->front());
+        if (!rows->empty() && rows->front().text("id") != users::TREASURY_ID) {
+            user = users::user_from_row(rows->front());
         }
         if (user && !user->merged_into.empty()) {
-            TRY(user, payments::find_user(database, std::string(user->merged_into)));
+            TRY(user, users::find_user(database, std::string(user->merged_into)));
         }
         ++rows;
     }
@@ -93,7 +93,7 @@ Outcome<void> load_users(sql::Database& database, std::string_view column, UserM
 Activity entry_activity(const sql::Row& row) {
     static const std::string ZERO_ADDRESS = to_hex0x(Address{});
     const bool is_bonus = row.text("kind") == "bonus";
-    const bool is_reaction = row.text("category") == payments::REACTION_CATEGORY;
+    const bool is_reaction = row.text("category") == store::REACTION_CATEGORY;
     const std::string_view type = is_bonus ? (is_reaction ? REACTION_RECEIVED : BONUS_RECEIVED)
                                   : row.text("sender") == ZERO_ADDRESS   ? MINT_RECEIVED
                                   : row.text("receiver") == ZERO_ADDRESS ? COINS_BURNED
@@ -118,7 +118,7 @@ Activity entry_activity(const sql::Row& row) {
             .transaction = row.text("tx"),
             .from_address = row.text("sender"),
             .to_address = row.text("receiver"),
-            .created_ms = created_ms == 0 ? payments::now_ms() : static_cast<uint64_t>(created_ms)};
+            .created_ms = created_ms == 0 ? store::now_ms() : static_cast<uint64_t>(created_ms)};
 }
 
 Outcome<void> add_parties(sql::Database& database, std::vector<Activity>& activities) {
@@ -140,9 +140,8 @@ Outcome<Batch> read_entries(sql::Database& database, bool bonuses, uint64_t reco
     const std::string_view condition = bonuses ? "kind = 'bonus' AND" : "";
     TRY(const auto stored, database.run(SELECT_CURSOR, {name}));
     const EntryCursor cursor = cursor_from(stored[0]);
-    const int64_t since_ms =
-        std::max(stored[0].number("since_ms"),
-                 static_cast<int64_t>(payments::now_ms()) - ANNOUNCED_AGE_MAX_MS);
+    const int64_t since_ms = std::max(stored[0].number("since_ms"),
+                                      static_cast<int64_t>(store::now_ms()) - ANNOUNCED_AGE_MAX_MS);
     TRY(const auto rows, database.run(fmt::format(SELECT_NEW_ENTRIES, condition),
                                       {cursor.block, cursor.position, BATCH_SIZE}));
     Batch out{.has_more = std::ssize(rows) == BATCH_SIZE, .completion = MOVE_CURSOR};

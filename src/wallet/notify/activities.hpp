@@ -18,7 +18,7 @@ struct Activity {
     /// Its `user_id` and `seq` are not set. For an entry, the actor is the sender.
     Notification facts{};
     /// The user whom it concerns. A merged account is replaced by the one that was kept.
-    std::optional<payments::User> user{};
+    std::optional<users::User> user{};
     bool for_admins = false;
     bool silent = false;        ///< True if only webhooks get it.
     bool bulk = false;          ///< True if all users may get one at the same time.

@@ -2,14 +2,14 @@
 
 #include <wallet/notify/outbox.hpp>
 #include <wallet/notify/webhooks.hpp>
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
 
 #include <algorithm>
 
 namespace otento::notify {
 namespace {
 
-using payments::User;
+using users::User;
 
 constexpr std::string_view RESERVE_NUMBERS = R"(
     UPDATE notification_state SET last_seq = last_seq + $1 RETURNING last_seq, slack_channel)";
@@ -59,11 +59,11 @@ struct NewNotification {
 };
 
 Outcome<std::vector<User>> list_admins(sql::Database& database) {
-    TRY(const auto rows, database.run(payments::select_users(
-                             "FROM people p WHERE p.role = 'admin' AND p.active = 1")));
+    TRY(const auto rows,
+        database.run(users::select_users("FROM people p WHERE p.role = 'admin' AND p.active = 1")));
     std::vector<User> out;
     for (const sql::Row& row : rows) {
-        out.push_back(payments::user_from_row(row));
+        out.push_back(users::user_from_row(row));
     }
     return out;
 }
@@ -79,7 +79,7 @@ Outcome<std::vector<NewNotification>> address_activities(sql::Database& database
     std::vector<std::string> user_ids;
     for (const Activity& activity : activities) {
         const auto add = [&](const User& user, std::string_view scope) {
-            if (!activity.silent && user.active && user.id != payments::TREASURY_ID &&
+            if (!activity.silent && user.active && user.id != users::TREASURY_ID &&
                 (!activity.facts.actor || activity.facts.actor->id != user.id)) {
                 out.push_back(
                     {.activity = &activity, .id = derive_id(scope, activity.id), .user = user});
@@ -111,7 +111,7 @@ void add_user_deliveries(std::vector<Delivery>& out, const NewNotification& noti
                        .notification = seq});
     };
     // A message for each emoji would make users turn all messages off.
-    if (activity.facts.type == payments::REACTION_ADDED) {
+    if (activity.facts.type == store::REACTION_ADDED) {
         return;
     }
     if (!options.smtp.url.empty() && notification.preferences.email &&
@@ -132,7 +132,7 @@ Outcome<std::vector<Delivery>> insert_notifications(sql::Database& database,
         !options.slack.token.empty() && !state[0].text("slack_channel").empty();
     const int64_t first_seq = state[0].number("last_seq") - std::ssize(all) + 1;
     int64_t seq = first_seq;
-    const auto now = static_cast<int64_t>(payments::now_ms());
+    const auto now = static_cast<int64_t>(store::now_ms());
     sql::Executions rows;
     for (const NewNotification& notification : all) {
         const Notification& facts = notification.activity->facts;
@@ -160,7 +160,7 @@ Outcome<std::vector<Delivery>> insert_notifications(sql::Database& database,
 }
 
 void add_webhook_deliveries(std::vector<Delivery>& out, const std::vector<Webhook>& webhooks,
-                            const Activity& activity, const payments::Coin& coin) {
+                            const Activity& activity, const store::Coin& coin) {
     const auto event = webhooks.empty() ? std::nullopt : webhook_event(activity, coin);
     for (const Webhook& webhook : webhooks) {
         if (event && activity.created_ms >= webhook.created_ms &&
@@ -177,7 +177,7 @@ void add_webhook_deliveries(std::vector<Delivery>& out, const std::vector<Webhoo
 }  // namespace
 
 Outcome<void> store_batch(sql::Database& database, const Batch& batch, const Options& options,
-                          const payments::Coin& coin) {
+                          const store::Coin& coin) {
     if (batch.completion_values.empty()) {
         return {};
     }
@@ -198,7 +198,7 @@ Outcome<void> store_batch(sql::Database& database, const Batch& batch, const Opt
 
 Outcome<PendingWork> read_pending_work(sql::Database& database) {
     TRY(const auto rows,
-        database.run(SELECT_PENDING_WORK, {static_cast<int64_t>(payments::now_ms())}));
+        database.run(SELECT_PENDING_WORK, {static_cast<int64_t>(store::now_ms())}));
     PendingWork out;
     for (const sql::Row& row : rows) {
         if (row.text("destination").empty()) {

@@ -3,7 +3,7 @@
 
 #include <wallet/notify/activities.hpp>
 #include <wallet/notify/options.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 namespace otento::notify {
 
@@ -13,7 +13,7 @@ inline constexpr int64_t NOTIFICATION_RETENTION_MS = int64_t{90} * 86'400'000;
 /// Stores a batch's notifications and messages and marks it as handled, in one transaction. A batch
 /// that is stored again, also by another instance, adds nothing.
 [[nodiscard]] Outcome<void> store_batch(sql::Database& database, const Batch& batch,
-                                        const Options& options, const payments::Coin& coin);
+                                        const Options& options, const store::Coin& coin);
 
 struct PendingWork {
     int64_t last_seq = 0;  ///< No notification has a higher number.

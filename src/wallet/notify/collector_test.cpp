@@ -2,19 +2,19 @@
 #include <wallet/notify/collector.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/approvals/testing/admin_fixture.hpp>
 #include <wallet/notify/outbox.hpp>
 #include <wallet/notify/webhooks.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
 
 namespace otento::notify {
 namespace {
 
-using payments::Event;
+using store::Event;
 
-class CollectorTest : public payments::AdminFixture {
+class CollectorTest : public approvals::AdminFixture {
   protected:
     void add_entry(int64_t block, const std::string& tx, const std::string& kind, int64_t at_ms) {
         ASSERT_TRUE(
@@ -23,12 +23,12 @@ class CollectorTest : public payments::AdminFixture {
                           {block, tx, kind, to_hex0x(kim.address), to_hex0x(jo.address), at_ms}));
     }
     void add_event(const std::string& id, std::string_view type, const std::string& user_id) {
-        ASSERT_TRUE(payments::record_event(*database, {.id = id,
-                                                       .type = std::string(type),
-                                                       .user_id = user_id,
-                                                       .actor_id = aoi.id,
-                                                       .subject = "s",
-                                                       .text = "t"}));
+        ASSERT_TRUE(store::record_event(*database, {.id = id,
+                                                    .type = std::string(type),
+                                                    .user_id = user_id,
+                                                    .actor_id = aoi.id,
+                                                    .subject = "s",
+                                                    .text = "t"}));
     }
     /// Handles one batch, and returns true if the queue has more.
     bool collect_once(Queue queue) {
@@ -44,7 +44,7 @@ class CollectorTest : public payments::AdminFixture {
         }
     }
     /// Returns the subjects of a user's notifications, oldest first.
-    std::string subjects(const payments::User& user) {
+    std::string subjects(const users::User& user) {
         const auto all = *list_notifications(*database, user.id, INT64_MAX, 100);
         std::string out;
         for (const Notification& notification : all) {
@@ -89,9 +89,9 @@ TEST_F(CollectorTest, follows_a_restored_ledger_that_has_grown_past_the_cursor) 
 TEST_F(CollectorTest, an_upgrade_starts_after_the_existing_history) {
     add_entry(1, "a", "bonus", 10);
     add_entry(2, "b", "transfer", 20);
-    const auto all = payments::migrations();
+    const auto all = store::migrations();
     const std::string_view script =
-        std::ranges::find(all, "450-notifications", &payments::Migration::name)->script;
+        std::ranges::find(all, "450-notifications", &store::Migration::name)->script;
     ASSERT_TRUE(database->run("DELETE FROM notification_cursors"));
     for (size_t at = 0; (at = script.find("INSERT INTO notification_cursors", at)) != script.npos;
          ++at) {
@@ -106,11 +106,11 @@ TEST_F(CollectorTest, a_renewal_for_many_users_delays_no_other_message) {
     std::vector<Event> renewals;
     for (int64_t i = 0; i < 2 * BATCH_SIZE + 1; ++i) {
         renewals.push_back({.id = std::to_string(i),
-                            .type = std::string(payments::ALLOWANCE_RENEWED),
+                            .type = std::string(store::ALLOWANCE_RENEWED),
                             .user_id = kim.id});
     }
-    ASSERT_TRUE(payments::record_events(*database, renewals));
-    add_event("request", payments::PAYMENT_REQUESTED, jo.id);
+    ASSERT_TRUE(store::record_events(*database, renewals));
+    add_event("request", store::PAYMENT_REQUESTED, jo.id);
     EXPECT_TRUE(collect_once(Queue::bulk_events));
     EXPECT_FALSE(collect_once(Queue::single_events));
     EXPECT_EQ(count("notifications"), BATCH_SIZE + 1);
@@ -119,12 +119,12 @@ TEST_F(CollectorTest, a_renewal_for_many_users_delays_no_other_message) {
 }
 
 TEST_F(CollectorTest, notifies_other_admins_and_kept_accounts_but_no_disabled_user) {
-    add_event("report", payments::POST_REPORTED, "");
+    add_event("report", store::POST_REPORTED, "");
     ASSERT_TRUE(database->run("UPDATE people SET active = 0 WHERE id = $1", {kim.id}));
-    add_event("disabled", payments::POST_HIDDEN, kim.id);
+    add_event("disabled", store::POST_HIDDEN, kim.id);
     collect();
     ASSERT_TRUE(database->run("UPDATE people SET merged_into = $2 WHERE id = $1", {kim.id, jo.id}));
-    add_event("merged", payments::POST_HIDDEN, kim.id);
+    add_event("merged", store::POST_HIDDEN, kim.id);
     add_entry(1, "sweep", "transfer", 10);
     collect();
     EXPECT_EQ(
@@ -157,8 +157,8 @@ TEST_F(CollectorTest, webhooks_get_their_topics_and_one_event_for_a_reversal) {
     const Webhook webhook =
         *create_webhook(*database, {.url = "https://hooks.example/", .topics = {"payment"}}, false);
     add_entry(1, "a", "bonus", 10);
-    add_event("one party", payments::PAYMENT_REVERSED, jo.id);
-    add_event("other party", payments::PAYMENT_REVERSED, kim.id);
+    add_event("one party", store::PAYMENT_REVERSED, jo.id);
+    add_event("other party", store::PAYMENT_REVERSED, kim.id);
     collect();
     EXPECT_TRUE(
         claim(webhook.id)
@@ -186,11 +186,11 @@ TEST_F(CollectorTest, rejects_invalid_webhooks) {
 }
 
 TEST_F(CollectorTest, deletes_messages_after_30_days_and_the_rest_after_90) {
-    add_event("handled", payments::POST_HIDDEN, jo.id);
+    add_event("handled", store::POST_HIDDEN, jo.id);
     collect();
-    add_event("unhandled", payments::POST_HIDDEN, jo.id);
+    add_event("unhandled", store::POST_HIDDEN, jo.id);
     const auto left_after = [&](uint64_t days) {
-        EXPECT_TRUE(delete_expired(*database, payments::now_ms() + days * 86'400'000));
+        EXPECT_TRUE(delete_expired(*database, store::now_ms() + days * 86'400'000));
         return fmt::format("{} {} {}", count("deliveries"), count("notifications"),
                            count("events"));
     };

@@ -2,7 +2,7 @@
 
 #include <common/base/base64.hpp>
 #include <wallet/messages/ids.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <cctz/time_zone.h>
 #include <fmt/format.h>
@@ -97,7 +97,7 @@ std::string encode_header_text(std::string_view text) {
     std::string out;
     for (std::string_view rest = line; !rest.empty();) {
         // Each word must hold whole characters. A byte that is not UTF-8 is left out.
-        const std::string_view word = payments::valid_prefix(rest, ENCODED_WORD_BYTES);
+        const std::string_view word = users::valid_prefix(rest, ENCODED_WORD_BYTES);
         rest.remove_prefix(std::max<size_t>(word.size(), 1));
         if (!word.empty()) {
             out += fmt::format("{}=?UTF-8?B?{}?=", out.empty() ? "" : "\r\n ",

@@ -6,7 +6,7 @@
 #include <wallet/notify/slack_client.hpp>
 #include <wallet/notify/wording.hpp>
 
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
 
 #include <gtest/gtest.h>
 
@@ -85,10 +85,10 @@ TEST(Slack, trusts_only_confirmed_addresses_of_its_own_workspace) {
 }
 
 TEST(Wording, names_the_last_day_of_an_allowance_in_the_company_time_zone) {
-    const payments::Coin coin{.symbol = "SUN", .decimals = 0};
-    const payments::Company company{.time_zone = "Asia/Tokyo"};
+    const store::Coin coin{.symbol = "SUN", .decimals = 0};
+    const users::Company company{.time_zone = "Asia/Tokyo"};
     // The allowance expires at 2027-02-01T00:00+09:00.
-    const Notification renewal{.type = std::string(payments::ALLOWANCE_RENEWED),
+    const Notification renewal{.type = std::string(store::ALLOWANCE_RENEWED),
                                .subject = "1801407600000",
                                .amount = uint256(100)};
     EXPECT_EQ(word_notification(renewal, {coin, company, Language{}}).sentence,
@@ -98,9 +98,9 @@ TEST(Wording, names_the_last_day_of_an_allowance_in_the_company_time_zone) {
 }
 
 TEST(Wording, has_both_languages_for_every_event) {
-    using namespace payments;
+    using namespace store;
     const Coin coin;
-    const Company company;
+    const users::Company company;
     for (const Language language : {Language{}, Language{"ja"}}) {
         std::set<std::string> sentences;
         for (const std::string_view type :

@@ -1,12 +1,12 @@
 // Handlers with which administrators set up and watch email, Slack and webhooks.
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/notify/error_codes.hpp>
 #include <wallet/notify/handlers.hpp>
 #include <wallet/notify/outbox.hpp>
 #include <wallet/notify/service.hpp>
 #include <wallet/notify/slack_manifest.hpp>
 #include <wallet/notify/transport.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -51,14 +51,14 @@ Outcome<Integrations> get_integrations(Request& request) {
 }
 
 struct Channel : api::Input {
-    std::string name{payments::trim_spaces(
+    std::string name{users::trim_spaces(
         required("slackChannel", "The channel's ID or name, or an empty string for none"))};
 };
 
 Outcome<Integrations> post_integrations(Request& request, const Channel& in) {
     return sql::transact(request.database, [&]() -> Outcome<Integrations> {
         TRY_VOID(write_slack_channel(request.database, in.name));
-        TRY_VOID(payments::record_audit_event(
+        TRY_VOID(approvals::record_audit_event(
             request.database, request.caller(),
             msg::changed_settings({.changes = "slackChannel=" + in.name})));
         return get_integrations(request);
@@ -98,7 +98,7 @@ Outcome<api::Sent<TestEmail>> post_test_email(Request& request) {
 }
 
 Outcome<api::ForeignObject> get_slack_manifest(Request& request) {
-    TRY(const auto company, payments::read_company(request.database));
+    TRY(const auto company, users::read_company(request.database));
     return api::ForeignObject{slack_manifest(request.context.coin, company,
                                              Service::of(request.context).options().public_url)};
 }
@@ -126,9 +126,9 @@ std::string host_of(const std::string& url) {
 }
 
 /// Ignores the page, because one has all webhooks.
-Outcome<payments::Page<ShownWebhook>> get_webhooks(Request& request, const api::Paging&) {
+Outcome<store::Page<ShownWebhook>> get_webhooks(Request& request, const api::Paging&) {
     TRY(auto webhooks, list_webhooks(request.database));
-    payments::Page<ShownWebhook> out{api::views_of<ShownWebhook>(std::move(webhooks))};
+    store::Page<ShownWebhook> out{api::views_of<ShownWebhook>(std::move(webhooks))};
     for (ShownWebhook& webhook : out.items) {
         TRY(webhook.status, read_outbox_status(request.database, webhook.id));
     }
@@ -136,7 +136,7 @@ Outcome<payments::Page<ShownWebhook>> get_webhooks(Request& request, const api::
 }
 
 struct WebhookFields : api::Input {
-    Webhook wanted{.url = std::string(payments::trim_spaces(
+    Webhook wanted{.url = std::string(users::trim_spaces(
                        required("url", "The HTTPS URL to which events are posted"))),
                    .topics = list("events", "One or more of bonus, payment and redemption")};
 };
@@ -147,7 +147,7 @@ Outcome<ShownWebhook> post_webhook(Request& request, const WebhookFields& in) {
             create_webhook(request.database, in.wanted,
                            Service::of(request.context).options().allow_private_webhooks));
         const std::string events = fmt::format("{}", fmt::join(webhook.topics, ", "));
-        TRY_VOID(payments::record_audit_event(
+        TRY_VOID(approvals::record_audit_event(
             request.database, request.caller(),
             msg::added_webhook({.events = events, .host = host_of(webhook.url)})));
         return ShownWebhook{webhook, {}, true};
@@ -161,8 +161,8 @@ struct WebhookId : api::Input {
 Outcome<api::Nothing> post_webhook_deletion(Request& request, const WebhookId& in) {
     return sql::transact(request.database, [&]() -> Outcome<api::Nothing> {
         TRY(const std::string url, delete_webhook(request.database, in.id));
-        TRY_VOID(payments::record_audit_event(request.database, request.caller(),
-                                              msg::deleted_webhook({.host = host_of(url)})));
+        TRY_VOID(approvals::record_audit_event(request.database, request.caller(),
+                                               msg::deleted_webhook({.host = host_of(url)})));
         return api::Nothing{};
     });
 }

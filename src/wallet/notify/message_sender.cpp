@@ -1,17 +1,17 @@
 #include <wallet/notify/message_sender.hpp>
 
+#include <wallet/chat/chat_links.hpp>
 #include <wallet/notify/email.hpp>
 #include <wallet/notify/posts.hpp>
 #include <wallet/notify/webhooks.hpp>
-#include <wallet/payments/chat_links.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <algorithm>
 
 namespace otento::notify {
 namespace {
 
-using payments::User;
+using users::User;
 
 Attempt not_sent() {
     return {Attempt::Status::skipped};
@@ -25,7 +25,7 @@ std::string slack_text_of(const Description& text, const std::string& public_url
 }  // namespace
 
 Outcome<Attempt> MessageSender::send(const Delivery& delivery) const {
-    if (payments::now_ms() > delivery.created_ms + DELIVERY_TIME_MAX_MS) {
+    if (store::now_ms() > delivery.created_ms + DELIVERY_TIME_MAX_MS) {
         return Attempt{Attempt::Status::failed, msg::delivery_expired()};
     }
     if (delivery.notification != 0) {
@@ -36,8 +36,8 @@ Outcome<Attempt> MessageSender::send(const Delivery& delivery) const {
 }
 
 Outcome<Attempt> MessageSender::send_test_email(const Delivery& delivery) const {
-    TRY(const auto user, payments::find_user(database, delivery.subject));
-    TRY(const payments::Company company, payments::read_company(database));
+    TRY(const auto user, users::find_user(database, delivery.subject));
+    TRY(const users::Company company, users::read_company(database));
     if (!user) {
         return not_sent();
     }
@@ -58,11 +58,11 @@ Outcome<Attempt> MessageSender::send_notification(const Delivery& delivery) cons
     if (hidden) {
         return not_sent();
     }
-    TRY(const payments::Company company, payments::read_company(database));
+    TRY(const users::Company company, users::read_company(database));
     if (delivery.destination == CHANNEL_DESTINATION) {
         return send_to_channel(*notification, {coin, company, company.language});
     }
-    TRY(const auto user, payments::find_user(database, notification->user_id));
+    TRY(const auto user, users::find_user(database, notification->user_id));
     TRY(const auto preferences, read_preferences(database, {notification->user_id}));
     const bool by_email = delivery.destination == EMAIL_DESTINATION;
     if (!user || !user->active || !(by_email ? preferences[0].email : preferences[0].slack)) {
@@ -81,7 +81,7 @@ Attempt MessageSender::send_email(const Delivery& delivery, const User& user,
     if (!user.email_trusted) {
         return not_sent();
     }
-    const std::string to = payments::normalize_email(user.email);
+    const std::string to = users::normalize_email(user.email);
     if (!is_deliverable_address(to)) {
         return {Attempt::Status::failed, msg::email_not_ascii()};
     }
@@ -115,12 +115,12 @@ Outcome<Attempt> MessageSender::send_to_channel(const Notification& bonus,
 
 Outcome<Attempt> MessageSender::send_direct_message(const User& user,
                                                     const Description& text) const {
-    TRY(const auto links, payments::list_chat_links(database, user));
+    TRY(const auto links, chat::list_chat_links(database, user));
     std::string account;
     if (!links.empty()) {
-        account = std::ranges::max(links, {}, &payments::ChatLink::created_ms).chat_account;
+        account = std::ranges::max(links, {}, &chat::ChatLink::created_ms).chat_account;
     } else if (user.email_trusted) {
-        const auto found = slack.find_account(payments::normalize_email(user.email));
+        const auto found = slack.find_account(users::normalize_email(user.email));
         if (!found) {
             return found.error();
         }
@@ -139,7 +139,7 @@ Outcome<Attempt> MessageSender::send_to_webhook(const Delivery& delivery) const 
     }
     return transport.post({.url = webhook->url,
                            .headers = webhook_headers(*webhook, delivery.id,
-                                                      payments::now_ms() / 1'000, delivery.payload),
+                                                      store::now_ms() / 1'000, delivery.payload),
                            .body = delivery.payload,
                            .allow_private = options.allow_private_webhooks});
 }

@@ -13,7 +13,7 @@ namespace otento::notify {
 struct MessageSender {
     sql::Database& database;
     const Options& options;
-    const payments::Coin& coin;
+    const store::Coin& coin;
     SlackClient& slack;
     Transport& transport;
 
@@ -25,10 +25,10 @@ struct MessageSender {
     [[nodiscard]] Outcome<Attempt> send_notification(const Delivery& delivery) const;
     [[nodiscard]] Outcome<Attempt> send_to_channel(const Notification& bonus,
                                                    const Audience& audience) const;
-    [[nodiscard]] Outcome<Attempt> send_direct_message(const payments::User& user,
+    [[nodiscard]] Outcome<Attempt> send_direct_message(const users::User& user,
                                                        const Description& text) const;
     [[nodiscard]] Outcome<Attempt> send_to_webhook(const Delivery& delivery) const;
-    [[nodiscard]] Attempt send_email(const Delivery& delivery, const payments::User& user,
+    [[nodiscard]] Attempt send_email(const Delivery& delivery, const users::User& user,
                                      const Description& text, const Audience& audience) const;
 };
 

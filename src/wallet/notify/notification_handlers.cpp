@@ -1,9 +1,9 @@
 // Handlers for a user's notifications and their settings.
+#include <wallet/chat/chat_links.hpp>
 #include <wallet/notify/handlers.hpp>
 #include <wallet/notify/posts.hpp>
 #include <wallet/notify/service.hpp>
 #include <wallet/notify/wording.hpp>
-#include <wallet/payments/chat_links.hpp>
 
 #include <charconv>
 
@@ -31,7 +31,7 @@ void describe(Output& out, const Unread& unread) {
 }
 
 struct NotificationPage {
-    payments::Page<ShownNotification> page{};
+    store::Page<ShownNotification> page{};
     Unread unread{};
 };
 
@@ -58,10 +58,10 @@ Outcome<NotificationPage> get_notifications(Request& request, const api::Paging&
     TRY(auto items, list_notifications(database, request.caller().id, after.value_or(INT64_MAX),
                                        static_cast<int64_t>(in.limit) + 1));
     NotificationPage out{
-        payments::page_of(api::views_of<ShownNotification>(std::move(items)), in.limit,
-                          [](const Notification& last) { return std::to_string(last.seq); })};
+        store::page_of(api::views_of<ShownNotification>(std::move(items)), in.limit,
+                       [](const Notification& last) { return std::to_string(last.seq); })};
     TRY(out.unread.count, count_unread(database, request.caller().id));
-    TRY(const auto company, payments::read_company(database));
+    TRY(const auto company, users::read_company(database));
     for (ShownNotification& one : out.page.items) {
         one.words = word_notification(one, {request.context.coin, company, request.language()});
         TRY(const bool hidden, is_about_hidden_post(database, one));
@@ -97,10 +97,10 @@ void describe(Output& out, const Channels& channels) {
 }
 
 Outcome<Channels> get_channels(Request& request) {
-    const payments::User& user = request.caller();
+    const users::User& user = request.caller();
     const Options& options = Service::of(request.context).options();
     TRY(const auto preferences, read_preferences(request.database, {user.id}));
-    TRY(const auto links, payments::list_chat_links(request.database, user));
+    TRY(const auto links, chat::list_chat_links(request.database, user));
     return Channels{
         preferences[0],
         {.email = !options.smtp.url.empty() && user.email_trusted,

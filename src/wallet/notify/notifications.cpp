@@ -33,17 +33,17 @@ constexpr std::string_view SELECT_NOTIFIED = R"(
     WHERE n.seq > $1 AND n.seq <= $2)";
 
 Notification notification_from(const sql::Row& row) {
-    return {.seq = row.number("seq"),
-            .type = row.text("type"),
-            .user_id = row.text("person"),
-            .actor =
-                row.text("id").empty() ? std::nullopt : std::optional(payments::user_from_row(row)),
-            .subject = row.text("subject"),
-            .amount = row.amount("amount"),
-            .category = row.text("category"),
-            .text = row.text("text"),
-            .at_ms = row.natural("at_ms"),
-            .read = row.flag("is_read") || row.number("seq") <= row.number("read_seq")};
+    return {
+        .seq = row.number("seq"),
+        .type = row.text("type"),
+        .user_id = row.text("person"),
+        .actor = row.text("id").empty() ? std::nullopt : std::optional(users::user_from_row(row)),
+        .subject = row.text("subject"),
+        .amount = row.amount("amount"),
+        .category = row.text("category"),
+        .text = row.text("text"),
+        .at_ms = row.natural("at_ms"),
+        .read = row.flag("is_read") || row.number("seq") <= row.number("read_seq")};
 }
 
 }  // namespace
@@ -53,9 +53,9 @@ Outcome<std::vector<Notification>> list_notifications(sql::Database& database,
                                                       int64_t limit) {
     // The row comparison keeps PostgreSQL from reading all notifications by their primary key.
     static const std::string QUERY =
-        payments::select_users(std::string(NOTIFICATION_COLUMNS) +
-                               "WHERE n.person >= $1 AND (n.person, n.seq) < ($1, $2) "
-                               "ORDER BY n.person DESC, n.seq DESC LIMIT $3");
+        users::select_users(std::string(NOTIFICATION_COLUMNS) +
+                            "WHERE n.person >= $1 AND (n.person, n.seq) < ($1, $2) "
+                            "ORDER BY n.person DESC, n.seq DESC LIMIT $3");
     TRY(const auto rows, database.run(QUERY, {user_id, before, limit}));
     std::vector<Notification> out;
     for (const sql::Row& row : rows) {
@@ -66,7 +66,7 @@ Outcome<std::vector<Notification>> list_notifications(sql::Database& database,
 
 Outcome<std::optional<Notification>> find_notification(sql::Database& database, int64_t seq) {
     static const std::string QUERY =
-        payments::select_users(std::string(NOTIFICATION_COLUMNS) + "WHERE n.seq = $1");
+        users::select_users(std::string(NOTIFICATION_COLUMNS) + "WHERE n.seq = $1");
     TRY(const auto rows, database.run(QUERY, {seq}));
     return rows.empty() ? std::nullopt : std::optional(notification_from(rows[0]));
 }

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <common/base/uint256.hpp>
-#include <wallet/payments/users.hpp>
+#include <wallet/users/users.hpp>
 
 namespace otento::notify {
 
-// The types that come from the index. payments/events.hpp has the others. The text is the
+// The types that come from the index. store/events.hpp has the others. The text is the
 // payment's message. The subject is its transaction, or the post for a reaction.
 inline constexpr std::string_view BONUS_RECEIVED = "bonus.received";
 inline constexpr std::string_view REACTION_RECEIVED = "reaction.received";
@@ -23,7 +23,7 @@ struct Notification {
     int64_t seq = 0;
     std::string type{};
     std::string user_id{};
-    std::optional<payments::User> actor{};
+    std::optional<users::User> actor{};
     std::string subject{};
     uint256 amount{};
     std::string category{};  ///< The company value of a bonus.

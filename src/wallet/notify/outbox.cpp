@@ -2,7 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/jwt/sign.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <fmt/format.h>
 
@@ -57,7 +57,7 @@ constexpr std::string_view SELECT_OUTBOX_STATUS = R"(
 
 Outcome<void> update_destination(sql::Database& database, const std::string& id,
                                  const Attempt& attempt) {
-    const auto now = static_cast<int64_t>(payments::now_ms());
+    const auto now = static_cast<int64_t>(store::now_ms());
     if (attempt.status == Attempt::Status::sent) {
         TRY_VOID(database.write_each(RECORD_SUCCESS, {{id}}));
     } else if (attempt.status == Attempt::Status::unavailable) {
@@ -87,7 +87,7 @@ uint64_t backoff_ms(int64_t attempts) noexcept {
 }
 
 Outcome<void> queue_deliveries(sql::Database& database, std::span<const Delivery> deliveries) {
-    const auto now = static_cast<int64_t>(payments::now_ms());
+    const auto now = static_cast<int64_t>(store::now_ms());
     sql::Executions rows;
     for (const Delivery& delivery : deliveries) {
         rows.push_back({delivery.id, delivery.destination, int64_t{delivery.bulk},
@@ -102,7 +102,7 @@ Outcome<std::optional<Delivery>> claim_delivery(sql::Database& database,
     const std::string statement =
         fmt::format(CLAIM_DELIVERY,
                     database.dialect() == sql::Dialect::postgres ? "FOR UPDATE SKIP LOCKED" : "");
-    const auto now = static_cast<int64_t>(payments::now_ms());
+    const auto now = static_cast<int64_t>(store::now_ms());
     for (const bool bulk : {false, true}) {
         TRY(const auto rows, database.run(statement, {destination, int64_t{bulk}, now,
                                                       now + static_cast<int64_t>(CLAIM_MS)}));
@@ -126,7 +126,7 @@ Outcome<void> record_attempt(sql::Database& database, const Delivery& delivery,
     using enum Attempt::Status;
     if (attempt.status == deferred || attempt.status == unavailable) {
         const uint64_t due_ms =
-            payments::now_ms() + std::max(attempt.retry_after_ms, backoff_ms(delivery.attempts));
+            store::now_ms() + std::max(attempt.retry_after_ms, backoff_ms(delivery.attempts));
         TRY_VOID(database.write_each(POSTPONE_DELIVERY,
                                      {{delivery.id, delivery.attempts, static_cast<int64_t>(due_ms),
                                        attempt.error.stored()}}));
@@ -143,7 +143,7 @@ Outcome<void> record_attempt(sql::Database& database, const Delivery& delivery,
 Outcome<std::string> queue_test_email(sql::Database& database, const std::string& user_id) {
     return sql::transact(database, [&]() -> Outcome<std::string> {
         const Delivery delivery{
-            .id = payments::new_id(), .destination = EMAIL_DESTINATION, .subject = user_id};
+            .id = store::new_id(), .destination = EMAIL_DESTINATION, .subject = user_id};
         TRY_VOID(queue_deliveries(database, {&delivery, 1}));
         TRY_VOID(database.run("UPDATE destinations SET paused_until_ms = 0 WHERE id = $1",
                               {delivery.destination}));

@@ -1,7 +1,7 @@
 #include <wallet/notify/posts.hpp>
 
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/social/hidden_posts.hpp>
+#include <wallet/store/events.hpp>
 
 namespace otento::notify {
 namespace {
@@ -23,9 +23,9 @@ Outcome<bool> is_post_hidden(sql::Database& database, const std::string& post) {
 
 Outcome<bool> is_about_hidden_post(sql::Database& database, const Notification& notification) {
     if (notification.type == BONUS_RECEIVED) {
-        return payments::is_message_hidden(database, notification.subject);
+        return social::is_message_hidden(database, notification.subject);
     }
-    if (notification.type == REACTION_RECEIVED || notification.type == payments::REACTION_ADDED) {
+    if (notification.type == REACTION_RECEIVED || notification.type == store::REACTION_ADDED) {
         return is_post_hidden(database, notification.subject);
     }
     return false;
@@ -33,7 +33,7 @@ Outcome<bool> is_about_hidden_post(sql::Database& database, const Notification& 
 
 Outcome<std::optional<std::vector<std::string>>> list_recipient_names(sql::Database& database,
                                                                       const Notification& bonus) {
-    TRY(const auto rows, database.run(payments::select_users(POST_RECIPIENTS), {bonus.subject}));
+    TRY(const auto rows, database.run(users::select_users(POST_RECIPIENTS), {bonus.subject}));
     std::vector<std::string> names;
     for (const sql::Row& row : rows) {
         const std::string state = row.text("state");
@@ -41,12 +41,12 @@ Outcome<std::optional<std::vector<std::string>>> list_recipient_names(sql::Datab
             return std::optional<std::vector<std::string>>{};
         }
         if (state == "done") {
-            names.push_back(payments::colleague_name(payments::user_from_row(row)));
+            names.push_back(users::colleague_name(users::user_from_row(row)));
         }
     }
     if (names.empty()) {
-        TRY(const auto user, payments::find_user(database, bonus.user_id));
-        names.push_back(user ? payments::colleague_name(*user) : "");
+        TRY(const auto user, users::find_user(database, bonus.user_id));
+        names.push_back(user ? users::colleague_name(*user) : "");
     }
     return std::optional(std::move(names));
 }

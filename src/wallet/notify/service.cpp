@@ -3,7 +3,7 @@
 #include <common/base/clock.hpp>
 #include <wallet/notify/error_codes.hpp>
 #include <wallet/notify/message_sender.hpp>
-#include <wallet/payments/user_emails.hpp>
+#include <wallet/users/user_emails.hpp>
 
 #include <algorithm>
 
@@ -129,7 +129,7 @@ Outcome<bool> Service::run_round(api::Context& context, Progress& progress) {
         context.notified(accounts);
     }
     progress.announced_seq = last;
-    if (const uint64_t now = payments::now_ms(); now >= progress.cleanup_due_ms) {
+    if (const uint64_t now = store::now_ms(); now >= progress.cleanup_due_ms) {
         TRY(const bool more_expired, delete_expired(*database, now));
         progress.cleanup_due_ms = more_expired ? 0 : now + CLEANUP_INTERVAL_MS;
         has_more = has_more || more_expired;
@@ -181,16 +181,16 @@ Outcome<void> Service::deliver(api::Context& context, const std::string& destina
     return {};
 }
 
-Outcome<std::optional<payments::User>> Service::match_chat_user(sql::Database& database,
-                                                                const std::string& chat_account) {
+Outcome<std::optional<users::User>> Service::match_chat_user(sql::Database& database,
+                                                             const std::string& chat_account) {
     if (options_.slack.token.empty()) {
-        return std::optional<payments::User>{};
+        return std::optional<users::User>{};
     }
     const auto email = slack_.find_email(chat_account);
     if (!email) {
         return fail(SLACK_UNAVAILABLE, email.error().error);
     }
-    auto payee = payments::find_payee(database, *email);
+    auto payee = users::find_payee(database, *email);
     if (!payee && payee.error().code == DATABASE_ERROR) {
         return Err(std::move(payee).error());
     }

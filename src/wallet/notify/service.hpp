@@ -25,7 +25,7 @@ class Service final : public api::Notifier {
     void wake(api::Context& context);
     void stop() override;
 
-    [[nodiscard]] Outcome<std::optional<payments::User>> match_chat_user(
+    [[nodiscard]] Outcome<std::optional<users::User>> match_chat_user(
         sql::Database& database, const std::string& chat_account) override;
     [[nodiscard]] Outcome<api::DeliveryCounts> count_deliveries(sql::Database& database) override;
 

@@ -4,8 +4,8 @@
 #include <common/net/http_client.hpp>
 #include <wallet/chat/slack_text.hpp>
 #include <wallet/identity/provider.hpp>
-#include <wallet/payments/metadata.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/store/metadata.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -47,7 +47,7 @@ Attempt slack_rejection(std::string_view method, std::string_view error) {
     }
     return {std::ranges::count(SLACK_OUTAGES, error) != 0 ? unavailable : failed,
             msg::slack_rejected(
-                {.error = payments::valid_prefix(error, SLACK_ERROR_BYTES_MAX), .method = method})};
+                {.error = users::valid_prefix(error, SLACK_ERROR_BYTES_MAX), .method = method})};
 }
 
 }  // namespace
@@ -63,7 +63,7 @@ std::string verified_email(jsonrpc::Value user, std::string_view team_id) {
         !is_set("is_email_confirmed")) {
         return {};
     }
-    return payments::normalize_email(jsonrpc::text_of(*profile, "email"));
+    return users::normalize_email(jsonrpc::text_of(*profile, "email"));
 }
 
 SlackResult<jsonrpc::Document> SlackClient::call(const std::string& method,
@@ -71,7 +71,7 @@ SlackResult<jsonrpc::Document> SlackClient::call(const std::string& method,
     using enum Attempt::Status;
     const uint64_t blocked_until_ms =
         state_.with([&](State& state) { return state.blocked_until_ms[method]; });
-    if (const uint64_t now = payments::now_ms(); now < blocked_until_ms) {
+    if (const uint64_t now = store::now_ms(); now < blocked_until_ms) {
         return Err(slack_rate_limit(blocked_until_ms - now));
     }
     auto response = net::HttpClient().send({.url = options_.api_url + method,
@@ -88,7 +88,7 @@ SlackResult<jsonrpc::Document> SlackClient::call(const std::string& method,
     if (response->status == 429) {
         const uint64_t wait_ms = retry_after_ms_of(*response);
         state_.with(
-            [&](State& state) { state.blocked_until_ms[method] = payments::now_ms() + wait_ms; });
+            [&](State& state) { state.blocked_until_ms[method] = store::now_ms() + wait_ms; });
         return Err(slack_rate_limit(wait_ms));
     }
     auto document = jsonrpc::parse(std::move(response->body));
@@ -127,11 +127,11 @@ SlackResult<std::string> SlackClient::find_email(const std::string& account) {
 
 SlackResult<std::string> SlackClient::find_account(const std::string& email) {
     Lookup lookup = state_.with([&](State& state) { return state.lookups[email]; });
-    if (payments::now_ms() >= lookup.expires_ms) {
+    if (store::now_ms() >= lookup.expires_ms) {
         TRY(const auto member,
             read_member("users.lookupByEmail", "email=" + identity::url_encode(email)));
         lookup = {.account = member.second == email ? member.first : "",
-                  .expires_ms = payments::now_ms() + LOOKUP_LIFETIME_MS};
+                  .expires_ms = store::now_ms() + LOOKUP_LIFETIME_MS};
         state_.with([&](State& state) { state.lookups[email] = lookup; });
     }
     return lookup.account;

@@ -2,7 +2,7 @@
 
 #include <common/base/ascii.hpp>
 #include <common/jsonrpc/writer.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 namespace otento::notify {
 namespace {
@@ -27,12 +27,12 @@ std::string command_name(std::string_view symbol) {
 
 }  // namespace
 
-std::string slack_manifest(const payments::Coin& coin, const payments::Company& company,
+std::string slack_manifest(const store::Coin& coin, const users::Company& company,
                            const std::string& public_url) {
     const std::string name = command_name(coin.symbol);
     jsonrpc::Writer out;
     out.begin_object().key("display_information").begin_object();
-    out.key("name").string(payments::valid_prefix(company.coin_name_or(coin), APP_NAME_BYTES_MAX));
+    out.key("name").string(users::valid_prefix(company.coin_name_or(coin), APP_NAME_BYTES_MAX));
     out.key("description").string(msg::slack_app_description().in(company.language)).end_object();
 
     out.key("features").begin_object();

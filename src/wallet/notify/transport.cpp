@@ -4,7 +4,7 @@
 #include <common/net/fetch.hpp>
 #include <wallet/identity/provider.hpp>
 #include <wallet/notify/addresses.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <curl/curl.h>
 #include <fmt/format.h>
@@ -160,7 +160,7 @@ void* Transport::prepare(const std::string& url, const char* protocols, long tim
 }
 
 Result<void, std::string> Transport::renew_mail_token(const SmtpOptions& smtp) {
-    if (smtp.token_url.empty() || payments::now_ms() < mail_token_expiry_ms_) {
+    if (smtp.token_url.empty() || store::now_ms() < mail_token_expiry_ms_) {
         return {};
     }
     using identity::url_encode;
@@ -177,7 +177,7 @@ Result<void, std::string> Transport::renew_mail_token(const SmtpOptions& smtp) {
     }
     // Half of the lifetime leaves room for slow deliveries and for clocks that differ.
     mail_token_expiry_ms_ =
-        payments::now_ms() + jsonrpc::number_of<uint64_t>(document->root(), "expires_in") * 500;
+        store::now_ms() + jsonrpc::number_of<uint64_t>(document->root(), "expires_in") * 500;
     return {};
 }
 

@@ -9,8 +9,7 @@
 #include <wallet/notify/addresses.hpp>
 #include <wallet/notify/error_codes.hpp>
 #include <wallet/notify/transport.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
 
@@ -30,10 +29,10 @@ constexpr std::pair<std::string_view, std::string_view> WEBHOOK_TYPES[] = {
     {TRANSFER_RECEIVED, "payment.transferred"},
     {MINT_RECEIVED, "payment.minted"},
     {COINS_BURNED, "payment.burned"},
-    {payments::PAYMENT_REVERSED, payments::PAYMENT_REVERSED},
-    {payments::REDEMPTION_CREATED, payments::REDEMPTION_CREATED},
-    {payments::REDEMPTION_FULFILLED, payments::REDEMPTION_FULFILLED},
-    {payments::REDEMPTION_REFUNDED, payments::REDEMPTION_REFUNDED}};
+    {store::PAYMENT_REVERSED, store::PAYMENT_REVERSED},
+    {store::REDEMPTION_CREATED, store::REDEMPTION_CREATED},
+    {store::REDEMPTION_FULFILLED, store::REDEMPTION_FULFILLED},
+    {store::REDEMPTION_REFUNDED, store::REDEMPTION_REFUNDED}};
 
 Outcome<void> check_webhook_url(const std::string& text, bool allow_private) {
     const auto url = text.size() > WEBHOOK_URL_BYTES_MAX ? std::nullopt : parse_url(text);
@@ -57,14 +56,13 @@ Outcome<void> lock_webhooks(sql::Database& database) {
 }
 
 void write_party(jsonrpc::Writer& out, std::string_view key,
-                 const std::optional<payments::User>& user) {
+                 const std::optional<users::User>& user) {
     out.key(key);
     if (!user) {
         out.null();
         return;
     }
-    out.begin_object().key("id").string(user->id).key("name").string(
-        payments::colleague_name(*user));
+    out.begin_object().key("id").string(user->id).key("name").string(users::colleague_name(*user));
     out.key("email").string(user->email_trusted ? user->email : "").end_object();
 }
 
@@ -75,7 +73,7 @@ void write_event_data(jsonrpc::Writer& out, const Activity& activity, std::strin
         write_party(out, "user", activity.for_admins ? facts.actor : activity.user);
         return;
     }
-    if (facts.type == payments::PAYMENT_REVERSED) {
+    if (facts.type == store::PAYMENT_REVERSED) {
         out.key("transaction").string(facts.subject);
         return;
     }
@@ -125,9 +123,9 @@ Outcome<Webhook> create_webhook(sql::Database& database, Webhook wanted, bool al
     }
     Bytes key(WEBHOOK_KEY_BYTES, 0);
     secure_random(key);
-    wanted.id = payments::new_id();
+    wanted.id = store::new_id();
     wanted.secret = to_base64(key);
-    wanted.created_ms = payments::now_ms();
+    wanted.created_ms = store::now_ms();
     return sql::transact(database, [&]() -> Outcome<Webhook> {
         TRY_VOID(lock_webhooks(database));
         TRY(const auto existing, list_webhooks(database));
@@ -157,7 +155,7 @@ Outcome<std::string> delete_webhook(sql::Database& database, const std::string& 
     });
 }
 
-std::optional<WebhookEvent> webhook_event(const Activity& activity, const payments::Coin& coin) {
+std::optional<WebhookEvent> webhook_event(const Activity& activity, const store::Coin& coin) {
     const Notification& facts = activity.facts;
     const auto* const found =
         std::ranges::find(WEBHOOK_TYPES, facts.type, [](const auto& pair) { return pair.first; });
@@ -176,7 +174,7 @@ std::optional<WebhookEvent> webhook_event(const Activity& activity, const paymen
     // Each party of a reversal has an event of their own.
     return WebhookEvent{
         .topic = topic,
-        .id = facts.type == payments::PAYMENT_REVERSED ? "reversal " + facts.subject : activity.id,
+        .id = facts.type == store::PAYMENT_REVERSED ? "reversal " + facts.subject : activity.id,
         .payload = out.take()};
 }
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <wallet/notify/activities.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 namespace otento::notify {
 
@@ -34,7 +34,7 @@ struct WebhookEvent {
 };
 /// Returns the event that webhooks get for an activity, if any. It has no private message.
 [[nodiscard]] std::optional<WebhookEvent> webhook_event(const Activity& activity,
-                                                        const payments::Coin& coin);
+                                                        const store::Coin& coin);
 /// Returns the header lines of a request, including its signature.
 [[nodiscard]] std::vector<std::string> webhook_headers(const Webhook& webhook,
                                                        std::string_view message_id, uint64_t time_s,

@@ -1,9 +1,8 @@
 #include <wallet/notify/wording.hpp>
 
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/history.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
 
@@ -26,19 +25,19 @@ struct NotificationForm {
 constexpr NotificationForm NOTIFICATION_FORMS[] = {
     {BONUS_RECEIVED, TextUse::message, "#/post/"},
     {REACTION_RECEIVED, TextUse::in_sentence, "#/post/"},
-    {payments::REACTION_ADDED, TextUse::in_sentence, "#/post/"},
+    {store::REACTION_ADDED, TextUse::in_sentence, "#/post/"},
     {TRANSFER_RECEIVED, TextUse::private_message, "#/history"},
     {MINT_RECEIVED, TextUse::private_message, "#/history"},
-    {payments::POST_REPORTED, TextUse::private_message, "#/admin/moderation"},
-    {payments::POST_HIDDEN, TextUse::message, "#/history"},
-    {payments::PAYMENT_REVERSED, TextUse::message, "#/history"},
-    {payments::ALLOWANCE_RENEWED, TextUse::in_sentence, "#/home"},
-    {payments::ALLOWANCE_EXPIRING, TextUse::in_sentence, "#/home"},
-    {payments::REDEMPTION_CREATED, TextUse::in_sentence, "#/admin/rewards"},
-    {payments::REDEMPTION_FULFILLED, TextUse::in_sentence, "#/rewards"},
-    {payments::REDEMPTION_REFUNDED, TextUse::in_sentence, "#/rewards"},
-    {payments::PROPOSAL_CREATED, TextUse::in_sentence, "#/admin/approvals"},
-    {payments::PAYMENT_REQUESTED, TextUse::private_message, "#/pay/"},
+    {store::POST_REPORTED, TextUse::private_message, "#/admin/moderation"},
+    {store::POST_HIDDEN, TextUse::message, "#/history"},
+    {store::PAYMENT_REVERSED, TextUse::message, "#/history"},
+    {store::ALLOWANCE_RENEWED, TextUse::in_sentence, "#/home"},
+    {store::ALLOWANCE_EXPIRING, TextUse::in_sentence, "#/home"},
+    {store::REDEMPTION_CREATED, TextUse::in_sentence, "#/admin/rewards"},
+    {store::REDEMPTION_FULFILLED, TextUse::in_sentence, "#/rewards"},
+    {store::REDEMPTION_REFUNDED, TextUse::in_sentence, "#/rewards"},
+    {store::PROPOSAL_CREATED, TextUse::in_sentence, "#/admin/approvals"},
+    {store::PAYMENT_REQUESTED, TextUse::private_message, "#/pay/"},
 };
 /// The form of a type that only a later release knows.
 constexpr NotificationForm UNKNOWN_FORM{"unknown", TextUse::in_sentence, "#/home"};
@@ -55,7 +54,7 @@ Message last_day(std::string_view expiry, const cctz::time_zone& zone) {
 
 Message actor_of(const Notification& notification) {
     return notification.actor
-               ? msg::polite_name({.name = payments::colleague_name(*notification.actor)})
+               ? msg::polite_name({.name = users::colleague_name(*notification.actor)})
                : msg::external_account();
 }
 

@@ -2,14 +2,14 @@
 #pragma once
 
 #include <wallet/notify/notifications.hpp>
-#include <wallet/payments/company.hpp>
+#include <wallet/users/company.hpp>
 
 namespace otento::notify {
 
 /// What a sentence depends on besides the notification.
 struct Audience {
-    const payments::Coin& coin;
-    const payments::Company& company;
+    const store::Coin& coin;
+    const users::Company& company;
     Language language;
 };
 

@@ -3,9 +3,9 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <wallet/payments/entries.hpp>
-#include <wallet/payments/events.hpp>
 #include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
+#include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
 #include <deque>
@@ -40,7 +40,7 @@ Outcome<void> validate_bonus(const UserOrder& order) {
         distinct.size() != request.users.size()) {
         return fail(INVALID_REQUEST, msg::post_recipients_invalid({.max = POST_RECIPIENTS_MAX}));
     }
-    if (request.category == REACTION_CATEGORY &&
+    if (request.category == store::REACTION_CATEGORY &&
         (order.post == nullptr || order.post->reacts_to.empty())) {
         return fail(INVALID_REQUEST, msg::category_reserved());
     }

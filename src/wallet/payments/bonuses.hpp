@@ -2,8 +2,8 @@
 // all.
 #pragma once
 
-#include <wallet/payments/hook.hpp>
 #include <wallet/payments/payments.hpp>
+#include <wallet/store/hook.hpp>
 
 #include <functional>
 
@@ -44,7 +44,7 @@ struct Accepted {
 
 /// Runs for the transaction of a bonus that joins a post although the index has it already, which
 /// happens after a database restore.
-inline Hook<const Hash&> on_old_bonus_linked;
+inline store::Hook<const Hash&> on_old_bonus_linked;
 
 /// Records the idempotency key of a reaction without coins. Returns false if the request is a
 /// repeat.

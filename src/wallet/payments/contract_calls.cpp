@@ -10,6 +10,8 @@
 namespace otento::payments {
 namespace {
 
+using store::now_ms;
+
 constexpr uint64_t BASE_GAS = 300'000;
 constexpr uint64_t GAS_PER_RECIPIENT = 60'000;
 
@@ -146,7 +148,7 @@ Outcome<std::string> recover_treasury_payment(sql::Database& database, const Los
         INSERT INTO payments(id, person, once, wish, kind, receiver, amount, category, note, signer,
                              nonce, raw, tx, state, failure, block, created_ms)
         VALUES ($1, 'office', $2, '', $3, '', '0', '', '', 'office', 0, '', $1, 'sending', '', 0, $4))";
-    const std::string id = new_id();
+    const std::string id = store::new_id();
     return sql::transact(database, [&]() -> Outcome<std::string> {
         TRY_VOID(database.run(INSERT, {id, "recovered " + id, std::string(to_string(kind)),
                                        static_cast<int64_t>(now_ms())}));

@@ -2,7 +2,7 @@
 // tests/e2e/wallet-recovery.mjs tests the same rules against a cluster.
 #include <wallet/payments/index_store.hpp>
 #include <wallet/payments/recovery.hpp>
-#include <wallet/payments/schema.hpp>
+#include <wallet/store/schema.hpp>
 
 #include <common/base/hex.hpp>
 #include <ledger/types/transaction.hpp>
@@ -17,11 +17,12 @@ namespace otento::payments {
 namespace {
 
 TEST_F(EngineTest, applies_each_migration_once_and_rejects_unknown_ones) {
-    ASSERT_TRUE(prepare_tables(*database));
-    EXPECT_EQ(database->run("SELECT name FROM migrations")->size(), migrations().size());
-    EXPECT_NE(*read_metadata(*database, SCHEMA_VERSION_KEY), "1") << "older releases accept 1";
+    ASSERT_TRUE(users::prepare_tables(*database));
+    EXPECT_EQ(database->run("SELECT name FROM migrations")->size(), store::migrations().size());
+    EXPECT_NE(*store::read_metadata(*database, store::SCHEMA_VERSION_KEY), "1")
+        << "older releases accept 1";
     ASSERT_TRUE(database->run("INSERT INTO migrations VALUES ('999-future', 0)"));
-    EXPECT_TRUE(prepare_tables(*database).error().text.english().contains("newer release"));
+    EXPECT_TRUE(users::prepare_tables(*database).error().text.english().contains("newer release"));
 }
 
 TEST_F(EngineTest, decides_each_order_of_a_batch_by_itself) {
@@ -142,8 +143,9 @@ TEST_F(EngineTest, stores_a_bonus_with_the_same_work_however_long_the_history_is
 }
 
 TEST_F(EngineTest, moves_the_coins_of_a_lost_identity_to_its_user) {
-    const AccountOrigin imported{.issuer = IMPORT_ISSUER, .subject = "ann@example.com"};
-    const Address lost = signer.make_key(*new_user_id(*database, imported))->address;
+    const users::AccountOrigin imported{.issuer = users::IMPORT_ISSUER,
+                                        .subject = "ann@example.com"};
+    const Address lost = signer.make_key(*users::new_user_id(*database, imported))->address;
     ASSERT_TRUE(index(transfer_log(1, {}, lost, 80)));
     ASSERT_TRUE(recover_lost_accounts(*database, signer, coin));
     EXPECT_TRUE(pending().empty()) << "nobody has proven the identity";

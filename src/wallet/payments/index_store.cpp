@@ -58,7 +58,7 @@ uint64_t block_number_in(const std::string& text) {
 /// Locks the index until the current transaction ends, and returns the first block that it lacks.
 Outcome<uint64_t> lock_index(sql::Database& database) {
     TRY(const auto rows, database.run(database.locking("SELECT value FROM marks WHERE name = $1"),
-                                      {std::string(NEXT_EVENT_BLOCK_KEY)}));
+                                      {std::string(store::NEXT_EVENT_BLOCK_KEY)}));
     return rows.empty() ? 0 : block_number_in(rows[0].text());
 }
 
@@ -140,8 +140,8 @@ EventRows rows_for(const EventRange& range, uint64_t first) {
 }  // namespace
 
 Outcome<IndexPosition> read_index_position(sql::Database& database, const Coin& coin) {
-    TRY(const auto rows, database.run(SELECT_POSITION, {std::string(NEXT_EVENT_BLOCK_KEY),
-                                                        std::string(BALANCES_BLOCK_KEY)}));
+    TRY(const auto rows, database.run(SELECT_POSITION, {std::string(store::NEXT_EVENT_BLOCK_KEY),
+                                                        std::string(store::BALANCES_BLOCK_KEY)}));
     if (rows.empty()) {
         return IndexPosition{.next = coin.first_block};
     }
@@ -190,18 +190,20 @@ Outcome<bool> store_events(sql::Database& database, const EventRange& range) {
         // Balances that were out of date stay marked as such.
         TRY_VOID(database.write_each(
             "UPDATE marks SET value = $1 WHERE name IN ($2, $3) AND value = $4",
-            {{std::to_string(range.last.block + 1), std::string(NEXT_EVENT_BLOCK_KEY),
-              std::string(BALANCES_BLOCK_KEY), std::to_string(next)}}));
+            {{std::to_string(range.last.block + 1), std::string(store::NEXT_EVENT_BLOCK_KEY),
+              std::string(store::BALANCES_BLOCK_KEY), std::to_string(next)}}));
         return true;
     });
 }
 
 Outcome<void> rebuild_balances(sql::Database& database, const Coin& coin) {
-    TRY_VOID(init_metadata(database, NEXT_EVENT_BLOCK_KEY, std::to_string(coin.first_block)));
+    TRY_VOID(store::init_metadata(database, store::NEXT_EVENT_BLOCK_KEY,
+                                  std::to_string(coin.first_block)));
     return sql::transact(database, [&]() -> Outcome<void> {
         TRY_VOID(allow_long_statements(database));
         TRY(const uint64_t next, lock_index(database));
-        TRY(const std::string computed_for, read_metadata(database, BALANCES_BLOCK_KEY));
+        TRY(const std::string computed_for,
+            store::read_metadata(database, store::BALANCES_BLOCK_KEY));
         if (computed_for == std::to_string(next)) {
             return {};
         }
@@ -221,7 +223,7 @@ Outcome<void> rebuild_balances(sql::Database& database, const Coin& coin) {
         }
         TRY_VOID(database.run("DELETE FROM balances"));
         TRY_VOID(apply_changes(database, balances));
-        return write_metadata(database, BALANCES_BLOCK_KEY, std::to_string(next));
+        return store::write_metadata(database, store::BALANCES_BLOCK_KEY, std::to_string(next));
     });
 }
 
@@ -241,9 +243,9 @@ Outcome<size_t> rewind_index(sql::Database& database, uint64_t first_lost) {
         TRY(const auto reopened, database.run("UPDATE payments SET state = 'sending', replay = $2 "
                                               "WHERE state = 'done' AND block >= $1 RETURNING 1",
                                               {first, latest[0].number() + 1}));
-        TRY_VOID(write_metadata(database, NEXT_EVENT_BLOCK_KEY,
-                                std::to_string(std::min(next, first_lost))));
-        TRY_VOID(write_metadata(database, BALANCES_BLOCK_KEY, ""));
+        TRY_VOID(store::write_metadata(database, store::NEXT_EVENT_BLOCK_KEY,
+                                       std::to_string(std::min(next, first_lost))));
+        TRY_VOID(store::write_metadata(database, store::BALANCES_BLOCK_KEY, ""));
         return reopened.size();
     });
 }

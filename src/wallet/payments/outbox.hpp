@@ -13,6 +13,8 @@
 
 namespace otento::payments {
 
+using store::now_ms;
+
 /// Transactions that a node has accepted together, and whose block the indexer waits for.
 struct SentBatch {
     std::string last_raw{};  ///< The last transaction in hexadecimal.

@@ -9,7 +9,7 @@
 #include <wallet/payments/entries.hpp>
 #include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -20,6 +20,10 @@
 
 namespace otento::payments {
 namespace {
+
+using store::now_ms;
+using users::Role;
+using users::TREASURY_ID;
 
 constexpr size_t NOTE_CHARACTERS_MAX = 280;
 /// The most payments of one user that may be pending. A node holds as many behind a nonce gap.
@@ -52,7 +56,7 @@ std::string signer_of(const User& caller, const PaymentRequest& request) {
     if (!requires_admin(request.kind)) {
         return caller.id;
     }
-    return request.uses_payroll_key ? PAYROLL_KEY_ID : TREASURY_ID;
+    return request.uses_payroll_key ? users::PAYROLL_KEY_ID : TREASURY_ID;
 }
 
 /// Checks the rules for a payment request that need no database access.
@@ -61,7 +65,7 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
         return fail(PERMISSION_DENIED, msg::admin_required());
     }
     TRY_VOID(check_idempotency_key_size(request.idempotency_key));
-    if (character_count(request.note) > NOTE_CHARACTERS_MAX) {
+    if (users::character_count(request.note) > NOTE_CHARACTERS_MAX) {
         return fail(INVALID_REQUEST, msg::message_too_long({.max = NOTE_CHARACTERS_MAX}));
     }
     if (request.category.size() > 32) {
@@ -78,7 +82,7 @@ Outcome<void> validate_request(const User& caller, const PaymentRequest& request
     if (moves_coins && request.amount.is_zero()) {
         return fail(INVALID_AMOUNT, msg::amount_zero());
     }
-    if (request.kind == Kind::bonus && trim_spaces(request.note).empty()) {
+    if (request.kind == Kind::bonus && users::trim_spaces(request.note).empty()) {
         return fail(INVALID_REQUEST, msg::bonus_needs_message());
     }
     return {};
@@ -327,9 +331,10 @@ class PaymentBatch {
             std::vector<Address> addresses;
             for (const std::string& id : request.users) {
                 const std::optional<Recipient>& user = recipients_.at(id);
-                const bool is_eligible = id == PAYROLL_KEY_ID ? request.kind == Kind::mint_allowance
-                                                              : id != TREASURY_ID && user &&
-                                                                    (user->active || takes_away);
+                const bool is_eligible =
+                    id == users::PAYROLL_KEY_ID
+                        ? request.kind == Kind::mint_allowance
+                        : id != TREASURY_ID && user && (user->active || takes_away);
                 if (!user || !is_eligible) {
                     draft->result = fail(USER_NOT_FOUND, msg::recipient_not_found());
                 } else if (id == draft->owner) {
@@ -489,7 +494,7 @@ class PaymentBatch {
         const PaymentRequest& request = draft.request();
         const uint64_t now = now_ms();
         // IDs that start with the time are stored next to each other in the primary key's index.
-        return {.id = fmt::format("{:012x}{}", now, new_id().substr(12)),
+        return {.id = fmt::format("{:012x}{}", now, store::new_id().substr(12)),
                 .user = draft.caller().id,
                 .kind = request.kind,
                 .receiver = request.users.size() == 1 ? request.users[0] : "",

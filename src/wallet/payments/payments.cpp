@@ -14,6 +14,8 @@
 namespace otento::payments {
 namespace {
 
+using store::now_ms;
+
 constexpr std::array<std::string_view, 9> KINDS{
     "transfer", "bonus", "mint", "burn", "grant", "period", "pause", "resume", "mint_allowance"};
 constexpr std::array<std::string_view, 3> STATES{"sending", "done", "failed"};

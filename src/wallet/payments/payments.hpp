@@ -3,8 +3,8 @@
 #pragma once
 
 #include <common/base/uint256.hpp>
-#include <wallet/payments/metadata.hpp>
-#include <wallet/payments/users.hpp>
+#include <wallet/store/metadata.hpp>
+#include <wallet/users/users.hpp>
 
 #include <optional>
 #include <span>
@@ -12,6 +12,9 @@
 #include <vector>
 
 namespace otento::payments {
+
+using store::Coin;
+using users::User;
 
 /// The contract operation that a payment performs. `grant` sets bonus allowances, and `period`
 /// starts a new allowance period. All kinds except `transfer` and `bonus` need an administrator and

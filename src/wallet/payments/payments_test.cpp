@@ -1,7 +1,7 @@
 #include <wallet/payments/payments.hpp>
-#include <wallet/payments/rejections.hpp>
-#include <wallet/payments/schema.hpp>
-#include <wallet/payments/sessions.hpp>
+#include <wallet/store/schema.hpp>
+#include <wallet/users/rejections.hpp>
+#include <wallet/users/sessions.hpp>
 
 #include <common/base/hex.hpp>
 #include <ledger/types/transaction.hpp>
@@ -16,8 +16,10 @@
 namespace otento::payments {
 namespace {
 
+using store::now_ms;
+
 TEST_F(PaymentsTest, stores_the_coin) {
-    const auto read = read_coin(*database);
+    const auto read = store::read_coin(*database);
     ASSERT_TRUE(read) << read.error().text;
     EXPECT_EQ(read->contract, coin.contract);
     EXPECT_EQ(read->chain_id, 1337u);
@@ -86,32 +88,30 @@ TEST_F(PaymentsTest, rejects_invalid_requests) {
     }
     EXPECT_EQ(rejection(hanako, {.users = {taro.id}, .amount = 1, .note = long_note}),
               "the message is longer than 280 characters");
-    ASSERT_TRUE(update_user(*database, taro.id, {.active = false}));
+    ASSERT_TRUE(users::update_user(*database, taro.id, {.active = false}));
     EXPECT_EQ(rejection(hanako, {.users = {taro.id}, .amount = 1}),
               "the recipient does not exist or is disabled");
 }
 
 TEST_F(PaymentsTest, finds_only_live_sessions_of_active_users) {
-    const std::string token = *begin_session(*database, hanako);
-    const auto session = *find_session(*database, token);
+    const std::string token = *users::begin_session(*database, hanako);
+    const auto session = *users::find_session(*database, token);
     ASSERT_TRUE(session);
     EXPECT_EQ(session->user.id, hanako.id);
-    EXPECT_FALSE(*find_session(*database, ""));
-    EXPECT_FALSE(*find_session(*database, token + "0"));
-    ASSERT_TRUE(update_user(*database, hanako.id, {.active = false}));
-    EXPECT_FALSE(*find_session(*database, token)) << "disabling a user ends their sessions";
-    ASSERT_TRUE(update_user(*database, hanako.id, {.active = true}));
-    ASSERT_TRUE(end_session(*database, token));
-    EXPECT_FALSE(*find_session(*database, token));
+    EXPECT_FALSE(*users::find_session(*database, ""));
+    EXPECT_FALSE(*users::find_session(*database, token + "0"));
+    ASSERT_TRUE(users::update_user(*database, hanako.id, {.active = false}));
+    EXPECT_FALSE(*users::find_session(*database, token)) << "disabling a user ends their sessions";
+    ASSERT_TRUE(users::update_user(*database, hanako.id, {.active = true}));
+    ASSERT_TRUE(users::end_session(*database, token));
+    EXPECT_FALSE(*users::find_session(*database, token));
 }
 
 TEST_F(PaymentsTest, finds_users_by_part_of_their_name) {
     user("100%");
-    EXPECT_EQ(search_users(*database, "AN", false, 10)->size(), 1u);
-    EXPECT_EQ(search_users(*database, "%", false, 10)->size(), 1u);
-    EXPECT_EQ(search_users(*database, "", false, 10)->size(), 3u);
-    EXPECT_TRUE(read_feed(*database, {}, 10)->empty());
-    EXPECT_FALSE(read_feed(*database, {.before = "x"}, 10));
+    EXPECT_EQ(users::search_users(*database, "AN", false, 10)->size(), 1u);
+    EXPECT_EQ(users::search_users(*database, "%", false, 10)->size(), 1u);
+    EXPECT_EQ(users::search_users(*database, "", false, 10)->size(), 3u);
 }
 
 TEST_F(PaymentsTest, keeps_the_tables_and_columns_of_schema_version_1) {
@@ -130,32 +130,34 @@ TEST_F(PaymentsTest, keeps_the_tables_and_columns_of_schema_version_1) {
         {"proposals", "id person kind receiver amount at_ms"},
         {"deeds", "id person deed at_ms"},
     };
-    ASSERT_TRUE(prepare_tables(*database)) << "running the schema again is harmless";
+    ASSERT_TRUE(users::prepare_tables(*database)) << "running the schema again is harmless";
     for (const auto& [table, columns] : expected) {
         const auto found =
             *database->run("SELECT group_concat(name, ' ') FROM pragma_table_info($1)", {table});
         EXPECT_EQ(found[0].text().substr(0, columns.size()), columns) << table;
     }
-    ASSERT_TRUE(write_metadata(*database, SCHEMA_VERSION_KEY, "3"));
-    EXPECT_FALSE(prepare_tables(*database));
+    ASSERT_TRUE(store::write_metadata(*database, store::SCHEMA_VERSION_KEY, "3"));
+    EXPECT_FALSE(users::prepare_tables(*database));
 }
 
 TEST_F(PaymentsTest, counts_rejections_under_the_keys_of_release_ec390ea) {
-    const std::pair<RejectionReason, std::string> stored[] = {
-        {RejectionReason::invalid_session,
+    const std::pair<users::RejectionReason, std::string> stored[] = {
+        {users::RejectionReason::invalid_session,
          "a session that has ended, or of somebody who is switched off"},
-        {RejectionReason::invalid_api_token, "a program's token that was revoked, or never made"},
-        {RejectionReason::invalid_provider_token, "a token of the provider that is not good here"},
-        {RejectionReason::disabled_user_login, "a log-in by somebody who is switched off"},
-        {RejectionReason::role_not_allowed, "a call that the role does not allow"},
-        {RejectionReason::scope_not_allowed, "a call that a program's token does not allow"},
-        {RejectionReason::invalid_csrf_token, "a call without the page's own header"},
-        {RejectionReason::foreign_payment, "a look at somebody else's payment"},
-        {RejectionReason::invalid_chat_signature,
+        {users::RejectionReason::invalid_api_token,
+         "a program's token that was revoked, or never made"},
+        {users::RejectionReason::invalid_provider_token,
+         "a token of the provider that is not good here"},
+        {users::RejectionReason::disabled_user_login, "a log-in by somebody who is switched off"},
+        {users::RejectionReason::role_not_allowed, "a call that the role does not allow"},
+        {users::RejectionReason::scope_not_allowed, "a call that a program's token does not allow"},
+        {users::RejectionReason::invalid_csrf_token, "a call without the page's own header"},
+        {users::RejectionReason::foreign_payment, "a look at somebody else's payment"},
+        {users::RejectionReason::invalid_chat_signature,
          "a chat command that the chat service did not sign"},
-        {RejectionReason::invalid_login_state,
+        {users::RejectionReason::invalid_login_state,
          "a return from the provider that was not begun here"},
-        {RejectionReason::invalid_login_code,
+        {users::RejectionReason::invalid_login_code,
          "a return from the provider that it does not vouch for"},
     };
     const auto hour = static_cast<int64_t>(now_ms() / 3'600'000);
@@ -165,15 +167,15 @@ TEST_F(PaymentsTest, counts_rejections_under_the_keys_of_release_ec390ea) {
         ASSERT_TRUE(
             database->run("INSERT INTO incidents VALUES ($1, $3, '', 5, 1), ($2, $3, '', 5, 1)",
                           {hour, hour + 1, key}));
-        ASSERT_TRUE(record_rejection(*database, reason, ""));
-        const auto rejections = *list_rejections(*database, 10);
+        ASSERT_TRUE(users::record_rejection(*database, reason, ""));
+        const auto rejections = *users::list_rejections(*database, 10);
         ASSERT_EQ(rejections.size(), 2u) << key;
         EXPECT_EQ(rejections[0].count, 6u) << key;
         EXPECT_NE(rejections[0].description, key);
         EXPECT_EQ(rejections[0].description, rejections[1].description);
     }
     ASSERT_TRUE(database->run("UPDATE incidents SET what = 'from a newer release'"));
-    EXPECT_EQ(list_rejections(*database, 1)->front().description, "from a newer release");
+    EXPECT_EQ(users::list_rejections(*database, 1)->front().description, "from a newer release");
 }
 
 }  // namespace

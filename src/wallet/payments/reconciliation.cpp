@@ -34,7 +34,7 @@ Outcome<Reconciliation> reconcile(sql::Database& database, coin::NodeClient& nod
                                   const AuditPage& page) {
     // The zero address is the source of mints and the target of burns, not an account.
     const std::string zero = to_hex0x(Address{});
-    TRY(const auto rows, database.run(SELECT_AUDIT, {std::string(BALANCES_BLOCK_KEY), zero,
+    TRY(const auto rows, database.run(SELECT_AUDIT, {std::string(store::BALANCES_BLOCK_KEY), zero,
                                                      std::max(page.after, zero), page.limit + 1}));
     Reconciliation out;
     uint64_t next_block = 0;

@@ -3,11 +3,13 @@
 
 #include <common/base/uint256.hpp>
 #include <wallet/coin/node_client.hpp>
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 
 #include <vector>
 
 namespace otento::payments {
+
+using store::Coin;
 
 /// The most accounts in one page of the audit.
 inline constexpr int64_t AUDIT_ACCOUNTS_MAX = 500;

@@ -11,6 +11,8 @@
 namespace otento::payments {
 namespace {
 
+using store::now_ms;
+
 constexpr std::string_view CLEAR_OWNERLESS = R"(
     UPDATE balances SET ownerless = 0 WHERE address = $1)";
 constexpr std::string_view SELECT_OWNED_AGAIN = R"(
@@ -60,8 +62,8 @@ Outcome<void> recover_account(sql::Database& database, custody::Signer& signer, 
 }  // namespace
 
 Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,
-                                 const std::string& user_id, const AccountOrigin& origin) {
-    TRY(const std::string owner, new_user_id(database, origin));
+                                 const std::string& user_id, const users::AccountOrigin& origin) {
+    TRY(const std::string owner, users::new_user_id(database, origin));
     const auto key = signer.make_key(owner);
     if (!key) {
         return fail(SIGNER_UNAVAILABLE, key.error());

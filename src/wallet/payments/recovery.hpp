@@ -4,20 +4,22 @@
 #pragma once
 
 #include <wallet/custody/signer.hpp>
-#include <wallet/payments/metadata.hpp>
-#include <wallet/payments/user_ids.hpp>
+#include <wallet/store/metadata.hpp>
+#include <wallet/users/user_ids.hpp>
 
 #include <span>
 #include <string>
 
 namespace otento::payments {
 
+using store::Coin;
+
 /// Records that a user has proven an identity other than the one with which their account was
 /// created. If a database restore lost an account of that identity, the wallet later moves its
 /// coins to this user. The latest claim of an identity replaces earlier ones.
 [[nodiscard]] Outcome<void> claim_lost_account(sql::Database& database, custody::Signer& signer,
                                                const std::string& user_id,
-                                               const AccountOrigin& origin);
+                                               const users::AccountOrigin& origin);
 
 /// Creates a payment for the coins of each lost account that a user has claimed. The lost account
 /// appears as a disabled user of the issuer "recovered". Call it only while the index is current.

@@ -14,6 +14,8 @@
 namespace otento::payments {
 namespace {
 
+using users::TREASURY_ID;
+
 constexpr uint64_t FILLERS_AT_ONCE_MAX = 500;
 
 /// The condition on `tx` skips a payment that another instance has signed again meanwhile.
@@ -158,7 +160,7 @@ Outcome<void> finish_reverted(const PaymentServices& services,
     std::vector<const CheckedPayment*> uncovered;
     for (size_t i = 0; i < failed.size(); ++i) {
         // The simulation gives no reason if the mint allowance has been raised in the meantime.
-        if (failed[i]->payment.signer == PAYROLL_KEY_ID &&
+        if (failed[i]->payment.signer == users::PAYROLL_KEY_ID &&
             (reasons[i].empty() || coin::is_unauthorized(reasons[i]))) {
             uncovered.push_back(failed[i]);
         } else {

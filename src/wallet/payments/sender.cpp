@@ -9,6 +9,8 @@
 namespace otento::payments {
 namespace {
 
+using users::TREASURY_ID;
+
 constexpr uint64_t SCAN_INTERVAL_MS = 250;
 /// The time before a sent transaction is checked. It doubles with each check, up to four times.
 constexpr uint64_t CHECK_AFTER_MS = 1'000;

@@ -1,17 +1,17 @@
 #include <wallet/payroll/feature.hpp>
 
 #include <wallet/coin/coin.hpp>
-#include <wallet/payments/payroll.hpp>
-#include <wallet/payments/payroll_key.hpp>
-#include <wallet/payments/payroll_queue.hpp>
 #include <wallet/payroll/handlers.hpp>
+#include <wallet/payroll/payroll.hpp>
+#include <wallet/payroll/payroll_key.hpp>
+#include <wallet/payroll/payroll_queue.hpp>
 
 namespace otento::payroll {
 namespace {
 
 Outcome<bool> run_payroll_job(api::Context& context, sql::Database& database) {
-    return payments::pay_queued_lines(database, context.signer(), context.coin,
-                                      context.settings.payroll_key_lines);
+    return pay_queued_lines(database, context.signer(), context.coin,
+                            context.settings.payroll_key_lines);
 }
 
 // The ledger decides, because a restored database may know nothing of the allowance.
@@ -19,20 +19,20 @@ Outcome<bool> revoke_unused_mint_allowance(api::Context& context, sql::Database&
     if (context.outbox.status().behind) {
         return false;
     }
-    TRY(const auto key, payments::find_idle_payroll_key(database));
+    TRY(const auto key, find_idle_payroll_key(database));
     if (!key) {
         return false;
     }
     TRY(const auto unused, context.call_coin({coin::mint_allowance(*key)}));
     if (!unused[0].is_zero()) {
-        TRY_VOID(payments::revoke_mint_allowance(database, context.signer(), context.coin));
+        TRY_VOID(revoke_mint_allowance(database, context.signer(), context.coin));
     }
     return false;
 }
 
-Outcome<payments::Submission> carry_out_payroll(api::Request& request,
-                                                const payments::AuditRecord& record) {
-    return payments::start_approved_payroll(request.admin_context(), record);
+Outcome<approvals::Submission> carry_out_payroll(api::Request& request,
+                                                 const approvals::AuditRecord& record) {
+    return start_approved_payroll(request.admin_context(), record);
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ api::Feature feature() {
                   .interval_ms = 2'000,
                   .run = revoke_unused_mint_allowance,
                   .is_periodic = true}},
-        .proposal_kinds = {{.name = payments::PAYROLL_ACTION, .carry_out = carry_out_payroll}}};
+        .proposal_kinds = {{.name = approvals::PAYROLL_ACTION, .carry_out = carry_out_payroll}}};
     add_payroll_routes(out.routes);
     return out;
 }

@@ -1,34 +1,17 @@
 #include <wallet/payroll/handlers.hpp>
 
+#include <wallet/accounts/user_changes.hpp>
 #include <wallet/api/uploads.hpp>
+#include <wallet/approvals/approval_limit.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/payroll.hpp>
-#include <wallet/payments/payroll_queue.hpp>
-#include <wallet/payments/user_changes.hpp>
-
-namespace otento::api {
-void describe(Output& out, const payments::PayrollBatch& batch) {
-    out.type("Payroll").pending(batch.pending > 0 || !batch.proposal_id.empty());
-    out.field("name", batch.name).field("message", batch.message);
-    out.field("state",
-              api::OneOf{to_string(batch.state), "invalid|ready|proposed|sending|done|failed"});
-    out.field("upload", batch.upload, "The hash of the latest upload");
-    out.field("by", batch.uploader_name).field("atMs", batch.uploaded_ms);
-    out.field("people", batch.people).field("total", batch.total).field("problems", batch.problems);
-    out.field("pending", batch.pending, "The number of lines that wait for the ledger");
-    out.field("proposal", batch.proposal_id);
-}
-
-}  // namespace otento::api
+#include <wallet/payroll/payroll.hpp>
+#include <wallet/payroll/payroll_queue.hpp>
 
 namespace otento::payroll {
 namespace {
 
 using api::Output;
 using api::Request;
-using payments::PayrollBatch;
-using payments::PayrollResult;
 
 constexpr int64_t BATCHES_PER_PAGE = 20;
 constexpr uint64_t LINES_PER_PAGE = 100;
@@ -59,13 +42,13 @@ struct LinePage {
 };
 
 /// Returns the recipient of a line. For a line without one, it has only the file's address.
-Outcome<payments::User> recipient_of(sql::Database& database, const PayrollResult& line) {
-    TRY(auto user, payments::find_user(database, line.user_id));
-    return user ? *std::move(user) : payments::User{.email = line.email};
+Outcome<users::User> recipient_of(sql::Database& database, const PayrollResult& line) {
+    TRY(auto user, users::find_user(database, line.user_id));
+    return user ? *std::move(user) : users::User{.email = line.email};
 }
 
 struct ShownLine : PayrollResult {
-    payments::User user{};
+    users::User user{};
     bool has_duplicate = false;
 };
 void describe(Output& out, const ShownLine& line) {
@@ -84,15 +67,15 @@ void describe(Output& out, const ShownLine& line) {
 
 struct BatchDetails {
     PayrollBatch batch{};
-    payments::PayrollTotals totals{};
+    PayrollTotals totals{};
     bool needs_approval = false;
     std::vector<ShownLine> lines{};
     uint64_t matching = 0;
     uint64_t duplicates = 0;
 };
 void describe(Output& out, const BatchDetails& details) {
-    const payments::PayrollTotals& totals = details.totals;
-    api::describe(out, details.batch);
+    const PayrollTotals& totals = details.totals;
+    payroll::describe(out, details.batch);
     out.type("PayrollDetails").pending(false).field("duePeople", totals.due_people);
     out.field("due", totals.due, "What a confirmation would pay");
     out.field("needsApproval", details.needs_approval).field("paidPeople", totals.paid_people);
@@ -104,21 +87,21 @@ void describe(Output& out, const BatchDetails& details) {
 
 Outcome<BatchDetails> read_details(Request& request, const PayrollBatch& batch,
                                    const LinePage& page) {
-    TRY(const auto results, payments::read_payroll_results(request.database, batch));
-    BatchDetails out{batch, payments::sum_payroll(results)};
+    TRY(const auto results, read_payroll_results(request.database, batch));
+    BatchDetails out{batch, sum_payroll(results)};
     TRY(const auto clearance,
-        payments::clear_supply_change(request.admin_context(), out.totals.due));
-    out.needs_approval = !out.totals.is_approved && clearance == payments::Clearance::proposal;
+        approvals::clear_supply_change(request.admin_context(), out.totals.due));
+    out.needs_approval = !out.totals.is_approved && clearance == approvals::Clearance::proposal;
     if (batch.state == PayrollBatch::State::ready && out.totals.due_people == 0) {
         out.batch.state = PayrollBatch::State::done;  // For example after a database restore.
     }
-    TRY(const auto unreachable, payments::find_unreachable_imports(request.database));
+    TRY(const auto unreachable, accounts::find_unreachable_imports(request.database));
     for (const PayrollResult& line : results) {
         const bool has_duplicate = unreachable.contains(line.user_id);
         out.duplicates += has_duplicate ? 1 : 0;
         if (page.selects(line, has_duplicate) && out.matching++ >= page.offset &&
             out.lines.size() < page.limit) {
-            TRY(payments::User user, recipient_of(request.database, line));
+            TRY(users::User user, recipient_of(request.database, line));
             out.lines.push_back({line, std::move(user), has_duplicate});
         }
     }
@@ -133,10 +116,10 @@ struct BatchList : api::Input {
 
 Outcome<std::vector<PayrollBatch>> get_payroll_batches(Request& request, const BatchList& in) {
     if (!in.name) {
-        return payments::list_payroll_batches(request.database, BATCHES_PER_PAGE,
-                                              static_cast<int64_t>(in.offset));
+        return list_payroll_batches(request.database, BATCHES_PER_PAGE,
+                                    static_cast<int64_t>(in.offset));
     }
-    TRY(auto batch, payments::read_payroll_batch(request.database, *in.name));
+    TRY(auto batch, read_payroll_batch(request.database, *in.name));
     return std::vector{std::move(batch)};
 }
 
@@ -156,18 +139,18 @@ struct BatchLines : BatchName {
 };
 
 Outcome<BatchDetails> get_payroll_batch(Request& request, const BatchLines& in) {
-    TRY(const auto batch, payments::read_payroll_batch(request.database, in.name));
+    TRY(const auto batch, read_payroll_batch(request.database, in.name));
     return read_details(request, batch, in.page);
 }
 
 Outcome<net::HttpResponse> get_payroll_csv(Request& request, const BatchName& in) {
     const unsigned decimals = request.context.coin.decimals;
     const Language language = request.language();
-    TRY(const auto batch, payments::read_payroll_batch(request.database, in.name));
-    TRY(const auto results, payments::read_payroll_results(request.database, batch));
+    TRY(const auto batch, read_payroll_batch(request.database, in.name));
+    TRY(const auto results, read_payroll_results(request.database, batch));
     money::Table rows{money::headings(msg::payroll_headings().in(language))};
     for (const PayrollResult& line : results) {
-        TRY(const payments::User user, recipient_of(request.database, line));
+        TRY(const users::User user, recipient_of(request.database, line));
         rows.push_back(
             {line.line == 0 ? "" : std::to_string(line.line), money::text_cell(user.name),
              money::text_cell(user.email), money::format_amount(line.amount, decimals),
@@ -189,8 +172,7 @@ struct NamedPayrollFile : PayrollFile {
 Outcome<BatchDetails> post_payroll_upload(Request& request, const NamedPayrollFile& in) {
     Bytes buffer;
     TRY(const table::File file, in.file(buffer));
-    TRY(const auto batch,
-        payments::upload_payroll(request.admin_context(), {in.name, file, in.message}));
+    TRY(const auto batch, upload_payroll(request.admin_context(), {in.name, file, in.message}));
     return read_details(request, batch, {.filter = batch.problems > 0 ? "invalid" : ""});
 }
 
@@ -199,15 +181,15 @@ struct Confirmation : BatchName {
 };
 
 Outcome<PayrollBatch> post_payroll_confirmation(Request& request, const Confirmation& in) {
-    TRY_VOID(payments::confirm_payroll(request.admin_context(), in.name, in.upload));
+    TRY_VOID(confirm_payroll(request.admin_context(), in.name, in.upload));
     return start_paying(request, in.name);
 }
 
 void start_payroll_job(Request& request) {
     api::Context& context = request.context;
     // After an error the lines stay queued. The job tries again and logs the error.
-    static_cast<void>(payments::pay_queued_lines(request.database, context.signer(), context.coin,
-                                                 context.settings.payroll_key_lines)
+    static_cast<void>(pay_queued_lines(request.database, context.signer(), context.coin,
+                                       context.settings.payroll_key_lines)
                           .has_value());
     context.wake_worker();
     context.wake_jobs();
@@ -219,7 +201,7 @@ struct PaidBatch {
 };
 void describe(Output& out, const PaidBatch& paid) {
     using enum PayrollBatch::State;
-    api::describe(out, paid.batch);
+    payroll::describe(out, paid.batch);
     out.type("Paid").field("again", paid.repeated,
                            "True if an earlier request has paid some lines");
     out.field("id", paid.batch.proposal_id);
@@ -231,20 +213,20 @@ void describe(Output& out, const PaidBatch& paid) {
 Outcome<api::Sent<PaidBatch>> post_payroll(Request& request, const PayrollFile& in) {
     Bytes buffer;
     TRY(const table::File file, in.file(buffer));
-    TRY(const auto run, payments::run_payroll(request.admin_context(), file, in.message));
+    TRY(const auto run, run_payroll(request.admin_context(), file, in.message));
     start_payroll_job(request);
-    TRY(const uint64_t queued, payments::count_queued_lines(request.database));
+    TRY(const uint64_t queued, count_queued_lines(request.database));
     // Reading the batch takes much longer than asking whether it is pending.
     auto poll = [run, send = request.send, due_ms = uint64_t{0}](sql::Database& database,
                                                                  bool timed_out) mutable {
-        if (!timed_out && payments::now_ms() < due_ms) {
+        if (!timed_out && store::now_ms() < due_ms) {
             return false;
         }
-        due_ms = payments::now_ms() + PAYROLL_POLL_MS;
-        if (payments::is_payroll_pending(database, run.batch_id).value_or(false) && !timed_out) {
+        due_ms = store::now_ms() + PAYROLL_POLL_MS;
+        if (is_payroll_pending(database, run.batch_id).value_or(false) && !timed_out) {
             return false;
         }
-        if (const auto found = payments::find_payroll_batch(database, run.batch_id)) {
+        if (const auto found = find_payroll_batch(database, run.batch_id)) {
             send(PaidBatch{found->value_or(PayrollBatch{}), run.repeated});
         } else {
             send.reject(found.error());
@@ -258,9 +240,21 @@ Outcome<api::Sent<PaidBatch>> post_payroll(Request& request, const PayrollFile& 
 
 }  // namespace
 
+void describe(Output& out, const PayrollBatch& batch) {
+    out.type("Payroll").pending(batch.pending > 0 || !batch.proposal_id.empty());
+    out.field("name", batch.name).field("message", batch.message);
+    out.field("state",
+              api::OneOf{to_string(batch.state), "invalid|ready|proposed|sending|done|failed"});
+    out.field("upload", batch.upload, "The hash of the latest upload");
+    out.field("by", batch.uploader_name).field("atMs", batch.uploaded_ms);
+    out.field("people", batch.people).field("total", batch.total).field("problems", batch.problems);
+    out.field("pending", batch.pending, "The number of lines that wait for the ledger");
+    out.field("proposal", batch.proposal_id);
+}
+
 Outcome<PayrollBatch> start_paying(Request& request, std::string_view name) {
     start_payroll_job(request);
-    return payments::read_payroll_batch(request.database, name);
+    return read_payroll_batch(request.database, name);
 }
 
 void add_payroll_routes(api::Routes& routes) {

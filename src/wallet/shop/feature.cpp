@@ -19,8 +19,8 @@ Outcome<bool> run_restore_job(api::Context& context, sql::Database& database) {
     return false;
 }
 
-Outcome<payments::Submission> carry_out_refund(api::Request& request,
-                                               const payments::AuditRecord& record) {
+Outcome<approvals::Submission> carry_out_refund(api::Request& request,
+                                                const approvals::AuditRecord& record) {
     return approve_refund(request.admin_context(), record);
 }
 

@@ -1,8 +1,8 @@
 // Pages of rows that are sorted by their creation time and ID.
 #pragma once
 
-#include <wallet/payments/page.hpp>
 #include <wallet/shop/services.hpp>
+#include <wallet/store/page.hpp>
 
 #include <algorithm>
 #include <tuple>
@@ -25,13 +25,13 @@ struct PageQuery {
     size_t limit = 20;
 };
 
-using payments::Page;
+using store::Page;
 
 /// Returns the first `limit` items as a page. An item has the member `position`.
 template <typename Item>
 [[nodiscard]] Page<Item> page_of(std::vector<Item> items, size_t limit) {
-    return payments::page_of(std::move(items), limit,
-                             [](const Item& item) { return item.position.cursor(); });
+    return store::page_of(std::move(items), limit,
+                          [](const Item& item) { return item.position.cursor(); });
 }
 
 /// Sorts the results of several queries into one list, newest first.

@@ -1,8 +1,8 @@
 #include <wallet/shop/redemption_export.hpp>
 
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/company.hpp>
 #include <wallet/shop/redemptions.hpp>
+#include <wallet/users/company.hpp>
 
 #include <cctz/civil_time.h>
 
@@ -45,7 +45,7 @@ struct ExportFormat {
     unsigned decimals = 0;
 
     [[nodiscard]] std::string time(int64_t ms) const {
-        return payments::format_time("%Y-%m-%d %H:%M:%S", static_cast<uint64_t>(ms), zone);
+        return users::format_time("%Y-%m-%d %H:%M:%S", static_cast<uint64_t>(ms), zone);
     }
 
     /// Returns the cells of a line. Refunds have their own column, because a spreadsheet-safe cell
@@ -75,7 +75,7 @@ struct ExportFormat {
 
 Outcome<money::Table> export_redemptions(const Services& services, const std::string& month,
                                          Language language) {
-    TRY(const auto company, payments::read_company(services.database));
+    TRY(const auto company, users::read_company(services.database));
     const ExportFormat format{
         .zone = company.zone(), .language = language, .decimals = services.coin.decimals};
     TRY(const MonthRange range, parse_month(month, format.zone));

@@ -1,6 +1,6 @@
 #include <wallet/shop/redemption_store.hpp>
 
-#include <wallet/payments/admin_operations.hpp>
+#include <wallet/approvals/admin_operations.hpp>
 #include <wallet/shop/error_codes.hpp>
 
 #include <fmt/format.h>
@@ -55,7 +55,7 @@ Redemption redemption_of(const sql::Row& row) {
     };
     return {.position = {.created_ms = row.number("created_ms"), .id = row.text("redemption")},
             .account_id = row.text("person"),
-            .user = payments::user_from_row(row),
+            .user = users::user_from_row(row),
             .reward_id = row.text("reward"),
             .reward_name = row.text("reward_name"),
             .reward_emoji = row.text("reward_emoji"),
@@ -118,7 +118,7 @@ Outcome<std::vector<Redemption>> select_redemptions(sql::Database& database,
                                                     std::string_view condition,
                                                     std::vector<sql::Value> values) {
     TRY(const auto rows,
-        database.run(fmt::format(SELECT_REDEMPTIONS, payments::USER_COLUMNS, condition),
+        database.run(fmt::format(SELECT_REDEMPTIONS, users::USER_COLUMNS, condition),
                      std::move(values)));
     std::vector<Redemption> out;
     std::ranges::transform(rows, std::back_inserter(out), redemption_of);

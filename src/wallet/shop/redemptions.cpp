@@ -2,16 +2,16 @@
 #include <wallet/shop/redemptions.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/accounts/merges.hpp>
+#include <wallet/approvals/approvals.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/approvals.hpp>
-#include <wallet/payments/company.hpp>
 #include <wallet/payments/contract_calls.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/merges.hpp>
 #include <wallet/payments/payment_rows.hpp>
-#include <wallet/payments/user_text.hpp>
 #include <wallet/shop/error_codes.hpp>
 #include <wallet/shop/rewards.hpp>
+#include <wallet/store/events.hpp>
+#include <wallet/users/company.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -37,7 +37,7 @@ constexpr std::string_view NEWEST_FIRST_WITH_STATUS = R"(
     r.status >= $4 AND (r.status, r.created_ms, r.id) < ($4, $1, $2)
     ORDER BY r.status DESC, r.created_ms DESC, r.id DESC LIMIT $3)";
 
-Services services_of(const payments::AdminContext& context) {
+Services services_of(const approvals::AdminContext& context) {
     return {.database = context.database, .signer = context.signer, .coin = context.coin};
 }
 
@@ -49,17 +49,17 @@ struct RedemptionTerms {
 
     /// Returns the request for an attempt at the burn or the mint. Nobody can guess its idempotency
     /// key and use it for another payment.
-    [[nodiscard]] payments::PaymentRequest request(const payments::Coin& coin, payments::Kind kind,
+    [[nodiscard]] payments::PaymentRequest request(const store::Coin& coin, payments::Kind kind,
                                                    int64_t attempt) const {
         return {.kind = kind,
                 .users = {account.id},
                 .amount = price,
                 .category = std::string(REWARD_CATEGORY),
-                .idempotency_key = fmt::format(
-                    "reward {}#{}", derive_id(coin, {payments::to_string(kind), id}), attempt),
+                .idempotency_key =
+                    fmt::format("reward {}#{}", derive_id(coin, {to_string(kind), id}), attempt),
                 .shared_by_admins = true};
     }
-    [[nodiscard]] Bytes call_data(const payments::Coin& coin, payments::Kind kind) const {
+    [[nodiscard]] Bytes call_data(const store::Coin& coin, payments::Kind kind) const {
         return payments::encode_contract_call(coin, {}, request(coin, kind, 1), {account.address},
                                               "");
     }
@@ -68,15 +68,15 @@ struct RedemptionTerms {
 /// Returns a message for a user's history in the user's language.
 Outcome<std::string> history_message(const Services& services, const User& user,
                                      const Message& message) {
-    TRY(const auto company, payments::read_company(services.database));
+    TRY(const auto company, users::read_company(services.database));
     return message.in(user.language.value_or(company.language));
 }
 
 /// Creates a payment that the treasury account itself requests.
 Outcome<Payment> create_reward_payment(const Services& services,
                                        const payments::PaymentRequest& request) {
-    TRY(User treasury, stored_user(services.database, payments::TREASURY_ID));
-    treasury.role = payments::Role::admin;
+    TRY(User treasury, stored_user(services.database, users::TREASURY_ID));
+    treasury.role = users::Role::admin;
     TRY(auto created, payments::create_treasury_payments(services.database, services.signer,
                                                          services.coin, treasury, {&request, 1}));
     return std::move(created.front());
@@ -121,7 +121,7 @@ Outcome<void> store_redemption(const Services& services, const Spending& spendin
                                const RewardOrder& order, const RedemptionTerms& terms) {
     sql::Database& database = services.database;
     const User& user = spending.user;
-    const std::string signers[] = {user.id, payments::TREASURY_ID};
+    const std::string signers[] = {user.id, users::TREASURY_ID};
     TRY(const auto accounts, payments::lock_accounts(database, signers));
     TRY(const auto earlier,
         database.run("SELECT id, note FROM redemptions WHERE person = $1 AND idempotency_key = $2",
@@ -151,7 +151,7 @@ Outcome<void> store_redemption(const Services& services, const Spending& spendin
         {terms.id, user.id, spending.idempotency_key, order.reward_id, reward->name, reward->emoji,
          order.price.to_decimal(), order.note, payment.id, int64_t{holds_item ? 1 : 0},
          payments::reference_in(terms.call_data(services.coin, payments::Kind::mint)),
-         static_cast<int64_t>(payments::now_ms())}));
+         static_cast<int64_t>(store::now_ms())}));
     return {};
 }
 
@@ -175,22 +175,21 @@ Outcome<Payment> create_refund(const Services& services, const Redemption& redem
     TRY(Payment payment, create_reward_payment(services, mint));
     TRY_VOID(database.run("UPDATE people SET active = 0 WHERE id = $1", {terms.account.id}));
     if (!terms.account.merged_into.empty()) {
-        TRY_VOID(payments::schedule_sweep(database, terms.account.id));
+        TRY_VOID(accounts::schedule_sweep(database, terms.account.id));
     }
     return payment;
 }
 
 Outcome<void> record_redemption_event(sql::Database& database, const Redemption& redemption,
                                       std::string_view type, const std::string& actor_id) {
-    const bool is_for_admins = type == payments::REDEMPTION_CREATED;
-    return payments::record_event(database,
-                                  {.id = fmt::format("{} {}", type, redemption.position.id),
-                                   .type = std::string(type),
-                                   .user_id = is_for_admins ? "" : redemption.user.id,
-                                   .actor_id = actor_id,
-                                   .subject = redemption.position.id,
-                                   .amount = redemption.price,
-                                   .text = redemption.reward_name});
+    const bool is_for_admins = type == store::REDEMPTION_CREATED;
+    return store::record_event(database, {.id = fmt::format("{} {}", type, redemption.position.id),
+                                          .type = std::string(type),
+                                          .user_id = is_for_admins ? "" : redemption.user.id,
+                                          .actor_id = actor_id,
+                                          .subject = redemption.position.id,
+                                          .amount = redemption.price,
+                                          .text = redemption.reward_name});
 }
 
 /// Locks a redemption and settles it. Call it in a transaction.
@@ -209,10 +208,10 @@ Outcome<Redemption> lock_and_settle(const Services& services, const std::string&
         TRY(out, read_redemption(database, id));
     }
     const RedemptionStatus status = out.stored_status = out.status();
-    const auto now = static_cast<int64_t>(payments::now_ms());
+    const auto now = static_cast<int64_t>(store::now_ms());
     if (out.paid_ms == 0 && out.payment.state == Payment::State::done) {
         out.paid_ms = now;
-        TRY_VOID(record_redemption_event(database, out, payments::REDEMPTION_CREATED, out.user.id));
+        TRY_VOID(record_redemption_event(database, out, store::REDEMPTION_CREATED, out.user.id));
     }
     // After a ledger restore, a payment that was done can fail. The export treats it as refunded.
     if (out.refunded_ms == 0 && out.paid_ms != 0 && (status == refunded || status == failed)) {
@@ -222,7 +221,7 @@ Outcome<Redemption> lock_and_settle(const Services& services, const std::string&
     }
     if (status == refunded) {
         TRY_VOID(
-            record_redemption_event(database, out, payments::REDEMPTION_REFUNDED, out.refunded_by));
+            record_redemption_event(database, out, store::REDEMPTION_REFUNDED, out.refunded_by));
     }
     if (out.holds_item && (status == refunded || status == failed)) {
         out.holds_item = false;
@@ -246,10 +245,10 @@ Outcome<void> check_paid(const Redemption& redemption) {
     return {};
 }
 
-Outcome<payments::Action> refund_action(const payments::AdminContext& context,
-                                        const Redemption& redemption, const std::string& reason) {
-    TRY(const std::string user, payments::user_label(context.database, redemption.user.id));
-    return payments::Action{
+Outcome<approvals::Action> refund_action(const approvals::AdminContext& context,
+                                         const Redemption& redemption, const std::string& reason) {
+    TRY(const std::string user, approvals::user_label(context.database, redemption.user.id));
+    return approvals::Action{
         .kind = REFUND_ACTION,
         .user_id = redemption.user.id,
         .amount = redemption.price,
@@ -273,15 +272,15 @@ Outcome<void> check_refundable(const Redemption& redemption) {
 }
 
 /// Creates the mint for a locked redemption, and appends `record` to the audit log.
-Outcome<Payment> start_refund(const payments::AdminContext& context, const Redemption& redemption,
-                              payments::AuditRecord record) {
+Outcome<Payment> start_refund(const approvals::AdminContext& context, const Redemption& redemption,
+                              approvals::AuditRecord record) {
     TRY(Payment mint, create_refund(services_of(context), redemption));
     TRY_VOID(context.database.run(
         UPDATE_REFUND, {redemption.position.id, mint.id, context.idempotency_key, context.admin.id,
                         record.action.note}));
-    const payments::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
+    const approvals::AdminOperation operation{.amount = redemption.price, .payment_id = mint.id};
     record.operations = {&operation, 1};
-    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(approvals::record_action(context, record));
     TRY_VOID(lock_and_settle(services_of(context), redemption.position.id));
     return mint;
 }
@@ -302,20 +301,20 @@ Outcome<Redemption> redeem(const Services& services, const Spending& spending,
     return settle_redemption(services, terms.id);
 }
 
-Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
+Outcome<Redemption> fulfill_redemption(const approvals::AdminContext& context,
                                        const std::string& id) {
     sql::Database& database = context.database;
-    return payments::transact_as_admin(database, [&]() -> Outcome<Redemption> {
+    return approvals::transact_as_admin(database, [&]() -> Outcome<Redemption> {
         TRY(const Redemption redemption, lock_and_settle(services_of(context), id));
         TRY_VOID(check_paid(redemption));
         if (redemption.fulfilled_ms == 0) {
             TRY_VOID(database.run(
                 "UPDATE redemptions SET status = 'fulfilled', fulfilled_ms = $2 WHERE id = $1",
-                {id, static_cast<int64_t>(payments::now_ms())}));
-            TRY_VOID(record_redemption_event(database, redemption, payments::REDEMPTION_FULFILLED,
+                {id, static_cast<int64_t>(store::now_ms())}));
+            TRY_VOID(record_redemption_event(database, redemption, store::REDEMPTION_FULFILLED,
                                              context.admin.id));
-            TRY(const std::string user, payments::user_label(database, redemption.user.id));
-            TRY_VOID(payments::record_audit_event(
+            TRY(const std::string user, approvals::user_label(database, redemption.user.id));
+            TRY_VOID(approvals::record_audit_event(
                 database, context.admin,
                 msg::fulfilled_redemption({.reward = redemption.reward_name, .user = user})));
         }
@@ -323,53 +322,54 @@ Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
     });
 }
 
-Outcome<RefundResult> refund_redemption(const payments::AdminContext& context,
+Outcome<RefundResult> refund_redemption(const approvals::AdminContext& context,
                                         const RefundOrder& order) {
     const Services services = services_of(context);
     const std::string& id = order.redemption_id;
-    const std::string reason(payments::trim_spaces(order.reason));
+    const std::string reason(users::trim_spaces(order.reason));
     TRY_VOID(check_idempotency_key(context.idempotency_key));
     TRY_VOID(check_length("reason", reason, NOTE_CHARACTERS_MAX));
     if (reason.empty()) {
         return fail(INVALID_REQUEST, msg::refund_needs_reason());
     }
-    return payments::transact_as_admin(context.database, [&]() -> Outcome<RefundResult> {
+    return approvals::transact_as_admin(context.database, [&]() -> Outcome<RefundResult> {
         TRY(Redemption redemption, lock_and_settle(services, id));
         if (redemption.refund && (redemption.refund->state != Payment::State::failed ||
                                   redemption.refund_key == context.idempotency_key)) {
             return RefundResult{.redemption = std::move(redemption)};
         }
         TRY_VOID(check_refundable(redemption));
-        TRY(const payments::Action action, refund_action(context, redemption, reason));
+        TRY(const approvals::Action action, refund_action(context, redemption, reason));
         // Until the reward is handed out, a refund only undoes the burn.
         TRY(const auto clearance, redemption.fulfilled_ms == 0
-                                      ? Outcome<payments::Clearance>(payments::Clearance::free)
-                                      : payments::clear_supply_change(context, action.amount));
+                                      ? Outcome<approvals::Clearance>(approvals::Clearance::free)
+                                      : approvals::clear_supply_change(context, action.amount));
         const std::string proposal_id = derive_id(
             context.coin, {"refund proposal", id, std::to_string(redemption.refund_attempts)});
-        if (clearance == payments::Clearance::proposal) {
-            TRY(const auto proposed, payments::find_proposal(context.database, proposal_id));
+        if (clearance == approvals::Clearance::proposal) {
+            TRY(const auto proposed, approvals::find_proposal(context.database, proposal_id));
             if (!proposed) {
-                TRY_VOID(payments::store_proposal(context, proposal_id, action));
+                TRY_VOID(approvals::store_proposal(context, proposal_id, action));
             }
             return RefundResult{.redemption = std::move(redemption), .proposal_id = proposal_id};
         }
-        TRY_VOID(payments::withdraw_proposal(context, proposal_id));
-        TRY_VOID(start_refund(
-            context, redemption,
-            {.action = action, .counts_against_limit = clearance == payments::Clearance::counted}));
+        TRY_VOID(approvals::withdraw_proposal(context, proposal_id));
+        TRY_VOID(
+            start_refund(context, redemption,
+                         {.action = action,
+                          .counts_against_limit = clearance == approvals::Clearance::counted}));
         TRY(redemption, read_redemption(context.database, id));
         return RefundResult{.redemption = std::move(redemption)};
     });
 }
 
-Outcome<payments::Submission> approve_refund(const payments::AdminContext& context,
-                                             payments::AuditRecord record) {
+Outcome<approvals::Submission> approve_refund(const approvals::AdminContext& context,
+                                              approvals::AuditRecord record) {
     TRY(const Redemption redemption,
         lock_and_settle(services_of(context), record.action.details["redemption"]));
     TRY_VOID(check_refundable(redemption));
     TRY(const Payment mint, start_refund(context, redemption, std::move(record)));
-    return payments::Submission{.payment_ids = {mint.id}};
+    return approvals::Submission{.payment_ids = {mint.id}};
 }
 
 Outcome<Redemption> settle_redemption(const Services& services, const std::string& id) {
@@ -389,7 +389,7 @@ Outcome<void> settle_redemptions(const Services& services, std::span<const std::
 
 Outcome<Page<Redemption>> list_own_redemptions(sql::Database& database, const User& user,
                                                const PageQuery& query) {
-    TRY(const auto accounts, payments::account_ids(database, user));
+    TRY(const auto accounts, users::account_ids(database, user));
     std::vector<Redemption> all;
     for (const std::string& account : accounts) {
         std::vector<sql::Value> values = newest_first_values(query);

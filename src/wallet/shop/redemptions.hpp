@@ -2,7 +2,7 @@
 // two has one reference, so the contract executes it at most once.
 #pragma once
 
-#include <wallet/payments/audit_log.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/shop/redemption_store.hpp>
 
 namespace otento::shop {
@@ -25,7 +25,7 @@ struct RewardOrder {
                                          const RewardOrder& order);
 
 /// Marks a paid redemption as fulfilled. Repeating it changes nothing.
-[[nodiscard]] Outcome<Redemption> fulfill_redemption(const payments::AdminContext& context,
+[[nodiscard]] Outcome<Redemption> fulfill_redemption(const approvals::AdminContext& context,
                                                      const std::string& id);
 
 struct RefundOrder {
@@ -39,11 +39,11 @@ struct RefundResult {
 /// Starts to return the price of a paid redemption, unless that has already begun. After a failure,
 /// a request with another idempotency key tries again. The refund of a fulfilled redemption counts
 /// against the approval limit.
-[[nodiscard]] Outcome<RefundResult> refund_redemption(const payments::AdminContext& context,
+[[nodiscard]] Outcome<RefundResult> refund_redemption(const approvals::AdminContext& context,
                                                       const RefundOrder& order);
 /// Carries out the proposal of a refund.
-[[nodiscard]] Outcome<payments::Submission> approve_refund(const payments::AdminContext& context,
-                                                           payments::AuditRecord record);
+[[nodiscard]] Outcome<approvals::Submission> approve_refund(const approvals::AdminContext& context,
+                                                            approvals::AuditRecord record);
 
 /// Updates a redemption's stored status, the reward's stock and the events to agree with the
 /// ledger, and returns the result. Writes nothing if they already do.

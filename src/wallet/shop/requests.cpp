@@ -1,11 +1,11 @@
 #include <wallet/shop/requests.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/admin_operations.hpp>
+#include <wallet/approvals/admin_operations.hpp>
 #include <wallet/payments/contract_calls.hpp>
-#include <wallet/payments/events.hpp>
 #include <wallet/payments/payment_rows.hpp>
 #include <wallet/shop/error_codes.hpp>
+#include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
 
@@ -39,8 +39,7 @@ constexpr std::string_view COUNT_FINISHED_PAYMENTS = R"(
 
 /// Returns the transfer for the next attempt at a single-use request. Its idempotency key is
 /// shared, so its reference does not depend on the payer, and nobody can guess it.
-payments::PaymentRequest single_use_transfer(const payments::Coin& coin,
-                                             const CoinRequest& request) {
+payments::PaymentRequest single_use_transfer(const store::Coin& coin, const CoinRequest& request) {
     return {.users = {request.recipient.id},
             .amount = request.terms.amount,
             .note = request.terms.note,
@@ -50,7 +49,7 @@ payments::PaymentRequest single_use_transfer(const payments::Coin& coin,
             .shared_by_admins = true};
 }
 
-Bytes single_use_call_data(const payments::Coin& coin, const CoinRequest& request) {
+Bytes single_use_call_data(const store::Coin& coin, const CoinRequest& request) {
     return payments::encode_contract_call(coin, {}, single_use_transfer(coin, request),
                                           {request.recipient.address}, "");
 }
@@ -76,7 +75,7 @@ Outcome<std::optional<Address>> find_lost_payer(const Services& services,
 Outcome<CoinRequest> request_of(const Services& services, const sql::Row& row) {
     const auto latest = payment_state_from(row.text("latest_state"));
     CoinRequest out{.position = {.created_ms = row.number("created_ms"), .id = row.text("request")},
-                    .recipient = payments::user_from_row(row),
+                    .recipient = users::user_from_row(row),
                     .terms = {.amount = row.amount("amount"),
                               .note = row.text("note"),
                               .payer_id = row.text("payer"),
@@ -105,7 +104,7 @@ Outcome<std::vector<CoinRequest>> select_requests(const Services& services,
                                                   std::string_view condition,
                                                   std::vector<sql::Value> values) {
     TRY(const auto rows,
-        services.database.run(fmt::format(SELECT_REQUESTS, payments::USER_COLUMNS, condition),
+        services.database.run(fmt::format(SELECT_REQUESTS, users::USER_COLUMNS, condition),
                               std::move(values)));
     std::vector<CoinRequest> out;
     for (const sql::Row& row : rows) {
@@ -152,8 +151,8 @@ Outcome<void> check_payer(sql::Database& database, const CoinRequest& request) {
     if (id == request.recipient.id) {
         return fail(SELF_PAYMENT, msg::self_request());
     }
-    TRY(const auto payer, payments::find_user(database, id));
-    if (!payer || !payer->active || id == payments::TREASURY_ID) {
+    TRY(const auto payer, users::find_user(database, id));
+    if (!payer || !payer->active || id == users::TREASURY_ID) {
         return fail(USER_NOT_FOUND, msg::payer_not_found());
     }
     return {};
@@ -188,14 +187,13 @@ Outcome<void> store_request(const Services& services, const CoinRequest& request
     if (terms.payer_id.empty()) {
         return {};
     }
-    return payments::record_event(database,
-                                  {.id = fmt::format("{} {}", payments::PAYMENT_REQUESTED, id),
-                                   .type = std::string(payments::PAYMENT_REQUESTED),
-                                   .user_id = terms.payer_id,
-                                   .actor_id = request.recipient.id,
-                                   .subject = id,
-                                   .amount = terms.amount,
-                                   .text = terms.note});
+    return store::record_event(database, {.id = fmt::format("{} {}", store::PAYMENT_REQUESTED, id),
+                                          .type = std::string(store::PAYMENT_REQUESTED),
+                                          .user_id = terms.payer_id,
+                                          .actor_id = request.recipient.id,
+                                          .subject = id,
+                                          .amount = terms.amount,
+                                          .text = terms.note});
 }
 
 /// Creates the transfer for a locked request, or takes over the one that a database restore lost.
@@ -253,9 +251,9 @@ Outcome<CoinRequest> create_request(const Services& services, const User& recipi
     TRY_VOID(check_amount(terms.amount));
     TRY_VOID(check_length("note", terms.note, NOTE_CHARACTERS_MAX));
     const CoinRequest request{
-        .position = {.created_ms = static_cast<int64_t>(payments::now_ms()),
+        .position = {.created_ms = static_cast<int64_t>(store::now_ms()),
                      .id = idempotency_key.empty()
-                               ? payments::new_id()
+                               ? store::new_id()
                                : derive_id(services.coin,
                                            {"request", recipient.id, idempotency_key})},
         .recipient = recipient,
@@ -278,7 +276,7 @@ Outcome<Page<CoinRequest>> list_requests(const Services& services, const User& u
                                          RequestRole role, const PageQuery& query) {
     const std::string condition = fmt::format(
         "r.{} = $4 AND {}", role == RequestRole::payer ? "payer" : "person", NEWEST_FIRST);
-    TRY(const auto accounts, payments::account_ids(services.database, user));
+    TRY(const auto accounts, users::account_ids(services.database, user));
     std::vector<CoinRequest> all;
     for (const std::string& account : accounts) {
         std::vector<sql::Value> values = newest_first_values(query);

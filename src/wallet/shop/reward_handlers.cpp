@@ -1,9 +1,9 @@
 // Handlers for the catalogue of rewards.
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/images.hpp>
-#include <wallet/payments/user_text.hpp>
 #include <wallet/shop/handlers.hpp>
 #include <wallet/shop/rewards.hpp>
+#include <wallet/users/images.hpp>
+#include <wallet/users/user_text.hpp>
 
 namespace otento::shop {
 namespace {
@@ -16,7 +16,7 @@ Outcome<Page<Reward>> get_rewards(Request& request, const api::Paging& in) {
 
 /// Parses a stock as users type it, which may be with full-width digits.
 Outcome<int64_t> parse_stock(std::string_view typed) {
-    if (payments::trim_spaces(typed).empty()) {
+    if (users::trim_spaces(typed).empty()) {
         return int64_t{UNLIMITED_STOCK};
     }
     const auto stock = money::parse_amount(typed, 0);
@@ -56,7 +56,7 @@ Outcome<Reward> post_reward(Request& request, const RewardFields& in) {
 static void describe(Output& out, const Reward& reward) {
     out.type("Reward").field("id", reward.position.id).field("name", reward.name);
     out.field("description", reward.description).field("emoji", reward.emoji);
-    out.field("picture", payments::image_url(reward.picture)).field("price", reward.price);
+    out.field("picture", users::image_url(reward.picture)).field("price", reward.price);
     out.field("stock", reward.stock == UNLIMITED_STOCK ? std::nullopt : std::optional(reward.stock),
               "null if it is unlimited");
     out.field("active", reward.active);

@@ -1,11 +1,11 @@
 #include <wallet/shop/rewards.hpp>
 
+#include <wallet/approvals/approval_limit.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/images.hpp>
-#include <wallet/payments/user_text.hpp>
 #include <wallet/shop/error_codes.hpp>
+#include <wallet/users/images.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -38,9 +38,9 @@ Reward reward_of(const sql::Row& row) {
 }
 
 Outcome<void> apply_change(sql::Database& database, const RewardChange& change, Reward& reward) {
-    reward.name = std::string(payments::trim_spaces(change.name.value_or(reward.name)));
+    reward.name = std::string(users::trim_spaces(change.name.value_or(reward.name)));
     reward.description = change.description.value_or(reward.description);
-    reward.emoji = std::string(payments::trim_spaces(change.emoji.value_or(reward.emoji)));
+    reward.emoji = std::string(users::trim_spaces(change.emoji.value_or(reward.emoji)));
     reward.price = change.price.value_or(reward.price);
     reward.stock = change.stock.value_or(reward.stock);
     reward.active = change.active.value_or(reward.active);
@@ -52,9 +52,9 @@ Outcome<void> apply_change(sql::Database& database, const RewardChange& change, 
     TRY_VOID(check_length("emoji", reward.emoji, EMOJI_CHARACTERS_MAX));
     TRY_VOID(check_amount(reward.price));
     // A client may send back the URL that it has received.
-    if (change.picture && *change.picture != payments::image_url(reward.picture)) {
-        TRY(reward.picture, payments::replace_image(database, "reward " + reward.position.id,
-                                                    reward.picture, *change.picture));
+    if (change.picture && *change.picture != users::image_url(reward.picture)) {
+        TRY(reward.picture, users::replace_image(database, "reward " + reward.position.id,
+                                                 reward.picture, *change.picture));
     }
     return {};
 }
@@ -73,16 +73,16 @@ Message describe_reward(const Reward& reward, bool is_new, unsigned decimals) {
 
 }  // namespace
 
-Outcome<Reward> save_reward(const payments::AdminContext& context, const RewardChange& change) {
+Outcome<Reward> save_reward(const approvals::AdminContext& context, const RewardChange& change) {
     sql::Database& database = context.database;
     const bool is_new = change.id.empty();
     const std::string& key = context.idempotency_key;
     const std::string id =
         !is_new ? change.id
         : key.empty()
-            ? payments::new_id()
+            ? store::new_id()
             : derive_id(context.coin, {"reward", context.admin.id, key, change.name.value_or("")});
-    return payments::transact_as_admin(database, [&]() -> Outcome<Reward> {
+    return approvals::transact_as_admin(database, [&]() -> Outcome<Reward> {
         TRY(const auto stored, lock_reward(database, id));
         if (stored && is_new) {
             return *stored;
@@ -91,13 +91,13 @@ Outcome<Reward> save_reward(const payments::AdminContext& context, const RewardC
             return Err(reward_not_found());
         }
         Reward reward = stored.value_or(
-            Reward{.position = {.created_ms = static_cast<int64_t>(payments::now_ms()), .id = id}});
+            Reward{.position = {.created_ms = static_cast<int64_t>(store::now_ms()), .id = id}});
         TRY_VOID(apply_change(database, change, reward));
         TRY_VOID(database.run(
             UPSERT_REWARD, {reward.position.created_ms, id, reward.name, reward.description,
                             reward.emoji, reward.picture, reward.price.to_decimal(), reward.stock,
                             int64_t{reward.active ? 1 : 0}}));
-        TRY_VOID(payments::record_audit_event(
+        TRY_VOID(approvals::record_audit_event(
             database, context.admin, describe_reward(reward, is_new, context.coin.decimals)));
         return reward;
     });

@@ -1,7 +1,7 @@
 // The catalogue of rewards and their stock.
 #pragma once
 
-#include <wallet/payments/admin_context.hpp>
+#include <wallet/approvals/admin_context.hpp>
 #include <wallet/shop/paging.hpp>
 
 namespace otento::shop {
@@ -15,7 +15,7 @@ struct Reward {
     std::string name{};
     std::string description{};
     std::string emoji{};
-    std::string picture{};  ///< The hash of the picture (payments/images.hpp), or empty.
+    std::string picture{};  ///< The hash of the picture (users/images.hpp), or empty.
     uint256 price{};
     int64_t stock = UNLIMITED_STOCK;  ///< The number of items that users can still redeem.
     bool active = true;               ///< False if users neither see nor redeem the reward.
@@ -35,7 +35,7 @@ struct RewardChange {
 };
 /// Validates and stores a change, and records it in the audit log. Repeating the creation of a
 /// reward with the same idempotency key returns that reward.
-[[nodiscard]] Outcome<Reward> save_reward(const payments::AdminContext& context,
+[[nodiscard]] Outcome<Reward> save_reward(const approvals::AdminContext& context,
                                           const RewardChange& change);
 
 /// Returns a page of rewards, oldest first.

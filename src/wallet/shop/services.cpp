@@ -2,10 +2,10 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
-#include <wallet/payments/approval_limit.hpp>
+#include <wallet/approvals/approval_limit.hpp>
 #include <wallet/payments/idempotency_key.hpp>
 #include <wallet/payments/payment_rows.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -18,7 +18,7 @@ constexpr size_t ID_BYTES = 16;
 
 }  // namespace
 
-std::string derive_id(const payments::Coin& coin, std::initializer_list<std::string_view> parts) {
+std::string derive_id(const store::Coin& coin, std::initializer_list<std::string_view> parts) {
     std::string text = "shop\n" + coin.reference_secret;
     for (const std::string_view part : parts) {
         text += fmt::format("\n{}\n{}", part.size(), part);
@@ -36,7 +36,7 @@ Outcome<void> check_idempotency_key(std::string_view key) {
 }
 
 Outcome<void> check_length(std::string_view name, std::string_view text, size_t max) {
-    if (payments::character_count(text) > max) {
+    if (users::character_count(text) > max) {
         return fail(INVALID_REQUEST, msg::field_too_long({.max = max, .name = name}));
     }
     return {};
@@ -46,13 +46,13 @@ Outcome<void> check_amount(const uint256& amount) {
     if (amount.is_zero()) {
         return fail(INVALID_AMOUNT, msg::amount_zero());
     }
-    return payments::check_summable(amount);
+    return approvals::check_summable(amount);
 }
 
 std::optional<Payment::State> payment_state_from(std::string_view name) noexcept {
     using enum Payment::State;
     for (const Payment::State state : {sending, done, failed}) {
-        if (name == payments::to_string(state)) {
+        if (name == to_string(state)) {
             return state;
         }
     }
@@ -60,7 +60,7 @@ std::optional<Payment::State> payment_state_from(std::string_view name) noexcept
 }
 
 Outcome<User> stored_user(sql::Database& database, const std::string& id) {
-    TRY(auto user, payments::find_user(database, id));
+    TRY(auto user, users::find_user(database, id));
     if (!user) {
         return fail(INTERNAL_ERROR, msg::account_missing());
     }

@@ -8,7 +8,7 @@
 namespace otento::shop {
 
 using payments::Payment;
-using payments::User;
+using users::User;
 
 /// The length limit of a note or reason, which is also that of a payment's message.
 inline constexpr size_t NOTE_CHARACTERS_MAX = 280;
@@ -17,7 +17,7 @@ inline constexpr size_t NOTE_CHARACTERS_MAX = 280;
 struct Services {
     sql::Database& database;
     custody::Signer& signer;
-    const payments::Coin& coin;
+    const store::Coin& coin;
 };
 
 /// A user's request to spend coins.
@@ -32,7 +32,7 @@ struct Spending {
 
 /// Returns a 128-bit ID in hexadecimal that only the wallet can compute from `parts`. It is the
 /// same after a database restore. Payments' references depend on it, so it must not change.
-[[nodiscard]] std::string derive_id(const payments::Coin& coin,
+[[nodiscard]] std::string derive_id(const store::Coin& coin,
                                     std::initializer_list<std::string_view> parts);
 
 /// Fails with IDEMPOTENCY_KEY_REQUIRED unless the key has 1 to 100 bytes of UTF-8.

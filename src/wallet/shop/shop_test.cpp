@@ -3,9 +3,9 @@
 #include <wallet/shop/redemptions.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/merges.hpp>
-#include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/accounts/merges.hpp>
+#include <wallet/approvals/approval_limit.hpp>
+#include <wallet/approvals/testing/admin_fixture.hpp>
 #include <wallet/shop/error_codes.hpp>
 #include <wallet/shop/requests.hpp>
 #include <wallet/shop/rewards.hpp>
@@ -13,7 +13,7 @@
 namespace otento::shop {
 namespace {
 
-class ShopTest : public payments::AdminFixture {
+class ShopTest : public approvals::AdminFixture {
   protected:
     ShopTest() { mug = *save_reward(as(aoi), {.name = "Mug", .price = uint256(40), .stock = 5}); }
 
@@ -25,7 +25,7 @@ class ShopTest : public payments::AdminFixture {
     }
     Services services() { return {.database = *database, .signer = signer, .coin = coin}; }
     static Spending with_100_coins(const User& user) {
-        return {.user = user, .idempotency_key = payments::new_id(), .balance = uint256(100)};
+        return {.user = user, .idempotency_key = store::new_id(), .balance = uint256(100)};
     }
     Outcome<Redemption> redeem_mug(const Spending& spending) {
         return redeem(services(), spending, {.reward_id = mug.position.id, .price = mug.price});
@@ -37,8 +37,8 @@ class ShopTest : public payments::AdminFixture {
         return id;
     }
     Outcome<Redemption> refund(const std::string& id) {
-        TRY(RefundResult result, refund_redemption(as(aoi, payments::new_id()),
-                                                   {.redemption_id = id, .reason = "Broken"}));
+        TRY(RefundResult result,
+            refund_redemption(as(aoi, store::new_id()), {.redemption_id = id, .reason = "Broken"}));
         return std::move(result.redemption);
     }
     int64_t stock() { return list_rewards(*database, true, {})->items.front().stock; }
@@ -48,7 +48,7 @@ class ShopTest : public payments::AdminFixture {
                               "");
     }
     void merge_jo_into_kim() {
-        ASSERT_TRUE(payments::apply_merge(*database, {.duplicate = jo, .kept = kim}));
+        ASSERT_TRUE(accounts::apply_merge(*database, {.duplicate = jo, .kept = kim}));
     }
 
     Reward mug;
@@ -103,7 +103,7 @@ TEST_F(ShopTest, does_not_refund_a_payment_that_failed_after_a_ledger_restore) {
 
 TEST_F(ShopTest, does_not_refund_to_a_disabled_user) {
     const std::string of_leaver = paid_redemption(kim);
-    ASSERT_TRUE(payments::update_user(*database, kim.id, {.active = false}));
+    ASSERT_TRUE(users::update_user(*database, kim.id, {.active = false}));
     EXPECT_EQ(refund(of_leaver).error().code, USER_NOT_FOUND);
     EXPECT_EQ(minted(kim), 0);
 }
@@ -111,13 +111,13 @@ TEST_F(ShopTest, does_not_refund_to_a_disabled_user) {
 TEST_F(ShopTest, refunds_a_merged_account_once_without_using_the_approval_limit) {
     const std::string id = paid_redemption(jo);
     merge_jo_into_kim();
-    ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(1)));
+    ASSERT_TRUE(approvals::set_approval_limit(as(aoi), uint256(1)));
     EXPECT_EQ(list_own_redemptions(*database, kim, {})->items.at(0).user.id, kim.id);
     EXPECT_TRUE(refund(id));
     EXPECT_TRUE(refund(id));
     EXPECT_EQ(minted(jo), 40);
     EXPECT_FALSE(stored_user(*database, jo.id)->active);
-    EXPECT_TRUE(payments::read_limit_usage(*database, aoi.id, payments::now_ms())->used.is_zero());
+    EXPECT_TRUE(approvals::read_limit_usage(*database, aoi.id, store::now_ms())->used.is_zero());
 }
 
 TEST_F(ShopTest, limits_the_open_requests_of_a_user) {

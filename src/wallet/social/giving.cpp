@@ -1,9 +1,9 @@
 #include <wallet/social/giving.hpp>
 
-#include <wallet/payments/company.hpp>
-#include <wallet/payments/events.hpp>
 #include <wallet/social/error_codes.hpp>
 #include <wallet/social/posts.hpp>
+#include <wallet/store/events.hpp>
+#include <wallet/users/company.hpp>
 
 #include <fmt/format.h>
 #include <algorithm>
@@ -30,8 +30,8 @@ Outcome<api::Bonus> bonus_for_post(sql::Database& database, const User& giver,
         .fields = {"post", post.amount.to_decimal(), post.value, post.message}};
     terms.fields.insert(terms.fields.end(), post.recipients.begin(), post.recipients.end());
     if (!post.value.empty()) {
-        TRY(const payments::Company company, payments::read_company(database));
-        if (std::ranges::count(company.values, post.value, &payments::CompanyValue::id) == 0) {
+        TRY(const users::Company company, users::read_company(database));
+        if (std::ranges::count(company.values, post.value, &users::CompanyValue::id) == 0) {
             terms.objection.emplace(INVALID_REQUEST, msg::value_unknown());
         }
     }
@@ -48,7 +48,7 @@ Outcome<api::Bonus> bonus_for_reaction(sql::Database& database, const User& give
     TRY(const std::string emoji, parse_emoji(reaction.emoji));
     api::Bonus out{.giver = giver,
                    .amount = reaction.amount,
-                   .category = std::string(payments::REACTION_CATEGORY),
+                   .category = std::string(store::REACTION_CATEGORY),
                    .message = emoji,
                    .idempotency_key = idempotency_key};
     payments::PostTerms& terms = out.post.emplace();
@@ -73,8 +73,8 @@ Outcome<api::Bonus> bonus_for_reaction(sql::Database& database, const User& give
     const auto existing = std::ranges::find(post->reactions, emoji, &Reaction::emoji);
     if (existing == post->reactions.end() || !existing->mine) {
         terms.on_stored = [=, id = post->id](sql::Database& current) -> Outcome<void> {
-            TRY_VOID(current.run(INSERT,
-                                 {id, emoji, giver.id, static_cast<int64_t>(payments::now_ms())}));
+            TRY_VOID(
+                current.run(INSERT, {id, emoji, giver.id, static_cast<int64_t>(store::now_ms())}));
             return {};
         };
     }
@@ -95,18 +95,18 @@ Outcome<std::string> add_reaction(sql::Database& database, const User& user,
         }
         if (is_new && terms.on_stored) {
             TRY_VOID(terms.on_stored(database));
-            std::vector<payments::Event> events;
+            std::vector<store::Event> events;
             for (const std::string& recipient : bonus.recipients) {
                 // The ID has no time in it, so removing and adding a reaction notifies only once.
                 events.push_back({.id = payments::digest_of(
                                       {terms.reacts_to, bonus.message, user.id, recipient}),
-                                  .type = std::string(payments::REACTION_ADDED),
+                                  .type = std::string(store::REACTION_ADDED),
                                   .user_id = recipient,
                                   .actor_id = user.id,
                                   .subject = terms.reacts_to,
                                   .text = bonus.message});
             }
-            TRY_VOID(payments::record_events(database, events));
+            TRY_VOID(store::record_events(database, events));
         }
         return std::string(terms.reacts_to);
     });
@@ -116,7 +116,7 @@ Outcome<void> remove_reaction(sql::Database& database, const User& user,
                               const NewReaction& reaction) {
     TRY(const std::string emoji, parse_emoji(reaction.emoji));
     TRY(const Post post, find_post(database, user, reaction.post));
-    TRY(const auto ids, payments::account_ids(database, user));
+    TRY(const auto ids, users::account_ids(database, user));
     for (const std::string& id : ids) {
         TRY_VOID(database.run(
             "DELETE FROM post_reactions WHERE post = $1 AND emoji = $2 AND person = $3",

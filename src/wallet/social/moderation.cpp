@@ -1,10 +1,10 @@
 #include <wallet/social/moderation.hpp>
 
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/audit_log.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/approvals/approval_limit.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/social/error_codes.hpp>
+#include <wallet/store/events.hpp>
+#include <wallet/users/user_text.hpp>
 
 #include <fmt/format.h>
 
@@ -28,12 +28,12 @@ constexpr std::string_view SET_OUTCOME = R"(
     ON CONFLICT (post) DO UPDATE SET outcome = $2, reason = $3, at_ms = $4)";
 
 int64_t moderation_time_ms() {
-    return static_cast<int64_t>(payments::now_ms());
+    return static_cast<int64_t>(store::now_ms());
 }
 
 Outcome<std::string> parse_reason(std::string_view text) {
-    text = payments::trim_spaces(text);
-    if (payments::character_count(text) > REASON_CHARACTERS_MAX) {
+    text = users::trim_spaces(text);
+    if (users::character_count(text) > REASON_CHARACTERS_MAX) {
         return fail(INVALID_REQUEST, msg::reason_too_long({.max = REASON_CHARACTERS_MAX}));
     }
     return std::string(text);
@@ -41,7 +41,7 @@ Outcome<std::string> parse_reason(std::string_view text) {
 
 Outcome<std::string> author_label(sql::Database& database, const Post& post) {
     return post.author.id.empty() ? Outcome<std::string>(post.author.name)
-                                  : payments::user_label(database, post.author.id);
+                                  : approvals::user_label(database, post.author.id);
 }
 
 Outcome<void> hide_post(sql::Database& database, const User& admin, const Post& post,
@@ -50,21 +50,21 @@ Outcome<void> hide_post(sql::Database& database, const User& admin, const Post& 
         database.run(SET_OUTCOME, {post.id, std::string("hidden"), reason, moderation_time_ms()}));
     TRY(const std::string author, author_label(database, post));
     // Auditors read the log, so it must not contain the message.
-    TRY_VOID(payments::record_audit_event(
+    TRY_VOID(approvals::record_audit_event(
         database, admin, msg::hid_post({.post = post.id, .reason = reason, .user = author})));
     if (post.author.id.empty()) {
         return {};
     }
-    return payments::record_event(database, {.id = payments::new_id(),
-                                             .type = std::string(payments::POST_HIDDEN),
-                                             .user_id = post.author.id,
-                                             .actor_id = admin.id,
-                                             .subject = post.id,
-                                             .text = reason});
+    return store::record_event(database, {.id = store::new_id(),
+                                          .type = std::string(store::POST_HIDDEN),
+                                          .user_id = post.author.id,
+                                          .actor_id = admin.id,
+                                          .subject = post.id,
+                                          .text = reason});
 }
 
 Outcome<void> add_reports(sql::Database& database, std::vector<ModeratedPost>& posts) {
-    static const std::string SELECT = payments::select_users(R"(, r.reason, r.at_ms
+    static const std::string SELECT = users::select_users(R"(, r.reason, r.at_ms
         FROM (SELECT * FROM post_reports WHERE post = $1 ORDER BY at_ms, person LIMIT 50) r
         JOIN people p ON p.id = r.person ORDER BY r.at_ms, r.person)");
     sql::Executions ids;
@@ -74,7 +74,7 @@ Outcome<void> add_reports(sql::Database& database, std::vector<ModeratedPost>& p
     TRY(const auto found, database.run_each(SELECT, std::move(ids)));
     for (size_t i = 0; i < posts.size(); ++i) {
         for (const sql::Row& row : found[i]) {
-            posts[i].reports.push_back({.reporter = payments::user_from_row(row),
+            posts[i].reports.push_back({.reporter = users::user_from_row(row),
                                         .reason = row.text("reason"),
                                         .at_ms = row.natural("at_ms")});
         }
@@ -98,12 +98,12 @@ Outcome<void> report_post(sql::Database& database, const User& reporter, const s
             return {};
         }
         TRY_VOID(database.run(OPEN_REPORTS, {post.id, moderation_time_ms()}));
-        return payments::record_event(database,
-                                      {.id = fmt::format("report {} {}", post.id, reporter.id),
-                                       .type = std::string(payments::POST_REPORTED),
-                                       .actor_id = reporter.id,
-                                       .subject = post.id,
-                                       .text = text});
+        return store::record_event(database,
+                                   {.id = fmt::format("report {} {}", post.id, reporter.id),
+                                    .type = std::string(store::POST_REPORTED),
+                                    .actor_id = reporter.id,
+                                    .subject = post.id,
+                                    .text = text});
     });
 }
 
@@ -112,7 +112,7 @@ Outcome<void> set_visibility(sql::Database& database, const User& admin, const V
     if (change.hidden && reason.empty()) {
         return fail(INVALID_REQUEST, msg::hiding_needs_reason());
     }
-    return payments::transact_as_admin(database, [&]() -> Outcome<void> {
+    return approvals::transact_as_admin(database, [&]() -> Outcome<void> {
         TRY(const Post post, find_post(database, admin, change.post));
         if (post.hidden == change.hidden) {
             return {};
@@ -123,7 +123,7 @@ Outcome<void> set_visibility(sql::Database& database, const User& admin, const V
         TRY_VOID(database.run(
             SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
         TRY(const std::string author, author_label(database, post));
-        return payments::record_audit_event(
+        return approvals::record_audit_event(
             database, admin,
             reason.empty()
                 ? msg::showed_post({.post = post.id, .user = author})
@@ -133,7 +133,7 @@ Outcome<void> set_visibility(sql::Database& database, const User& admin, const V
 
 Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
                               const std::string& post_id) {
-    return payments::transact_as_admin(database, [&]() -> Outcome<void> {
+    return approvals::transact_as_admin(database, [&]() -> Outcome<void> {
         TRY(const Post post, find_post(database, admin, post_id));
         TRY(const auto rows,
             database.run("SELECT outcome FROM post_moderation WHERE post = $1", {post.id}));
@@ -146,7 +146,7 @@ Outcome<void> dismiss_reports(sql::Database& database, const User& admin,
         TRY_VOID(database.run(
             SET_OUTCOME, {post.id, std::string("dismissed"), std::string(), moderation_time_ms()}));
         TRY(const std::string author, author_label(database, post));
-        return payments::record_audit_event(
+        return approvals::record_audit_event(
             database, admin, msg::dismissed_reports({.post = post.id, .user = author}));
     });
 }

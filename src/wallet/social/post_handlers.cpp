@@ -72,7 +72,7 @@ struct FeedFields : PageFields {
 Outcome<Page<Post>> get_posts(Request& request, const FeedFields& in) {
     FeedFilter filter;
     if (!in.person.empty()) {
-        TRY(const User person, payments::find_owner(request.database, in.person));
+        TRY(const User person, users::find_owner(request.database, in.person));
         filter.person = person.address;
     } else if (in.filter == "me") {
         filter.person = request.caller().address;

@@ -1,9 +1,9 @@
 #include <wallet/social/post_index.hpp>
 
-#include <wallet/payments/company.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/payments/entries.hpp>
 #include <wallet/social/totals.hpp>
+#include <wallet/store/events.hpp>
+#include <wallet/users/company.hpp>
 
 #include <fmt/format.h>
 
@@ -251,13 +251,13 @@ class IndexWriter {
         }
         TRY(const auto links, database_.run_each(SELECT_BONUS_LINKS, std::move(transactions)));
         TRY(const auto accounts, database_.run_each(SELECT_KEPT_ACCOUNT, std::move(addresses)));
-        TRY(const payments::Company company, payments::read_company(database_));
+        TRY(const users::Company company, users::read_company(database_));
         const cctz::time_zone zone = company.zone();
         for (size_t i = 0; i < bonuses.size(); ++i) {
             IndexedBonus& bonus = bonuses[i];
             const sql::Row& link = links[i].front();
             bonus.reversed = link.text("reversal") == "done";
-            if (bonus.category == payments::REACTION_CATEGORY) {
+            if (bonus.category == store::REACTION_CATEGORY) {
                 bonus.post = link.text("post");
                 bonus.emoji = link.text("emoji");
                 bonus.giver = bonus.receiver = "";

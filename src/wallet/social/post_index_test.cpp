@@ -1,6 +1,5 @@
 #include <wallet/social/post_index.hpp>
 
-#include <wallet/payments/history.hpp>
 #include <wallet/payments/index_store.hpp>
 #include <wallet/social/statistics.hpp>
 #include <wallet/social/testing/social_fixture.hpp>
@@ -160,35 +159,6 @@ TEST_F(PostIndex, records_the_circulation_at_the_end_of_each_month) {
     --block;
     add_entry("transfer", jo.address, {}, 20);
     EXPECT_EQ(circulation(), "0 100 105 ") << "the replayed burn is in March";
-}
-
-TEST_F(PostIndex, filters_the_history_by_type_and_counterpart) {
-    add_entry("transfer", {}, jo.address, 1);
-    add_entry("transfer", kim.address, jo.address, 2);
-    add_entry("made", {}, jo.address, 3);
-    add_entry("bonus", aoi.address, jo.address, 3);
-    add_entry("bonus", jo.address, kim.address, 4);
-    add_entry("transfer", jo.address, {}, 5);
-    const auto amounts = [&](const payments::HistoryFilter& filter) {
-        const auto entries = *payments::read_history(*database, jo, filter, 5);
-        std::string out;
-        for (const payments::Entry& entry : entries) {
-            out += entry.amount.to_decimal();
-        }
-        return out;
-    };
-    EXPECT_EQ(amounts({}), "54321");
-    // With this many entries, the filter by counterpart reads the counterpart's index.
-    for (int i = 0; i < 1'001; ++i) {
-        add_entry("transfer", genki.address, jo.address, 0);
-    }
-    using enum payments::EntryType;
-    EXPECT_EQ(amounts({.type = bonus}), "43");
-    EXPECT_EQ(amounts({.type = mint}), "1");
-    EXPECT_EQ(amounts({.type = burn}), "5");
-    EXPECT_EQ(amounts({.counterparts = {aoi.address, kim.address}}), "432");
-    EXPECT_EQ(amounts({.type = transfer, .counterparts = {kim.address}}), "2");
-    EXPECT_EQ(amounts({.type = mint, .counterparts = {kim.address}}), "");
 }
 
 }  // namespace

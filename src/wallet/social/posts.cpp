@@ -1,7 +1,6 @@
 #include <wallet/social/posts.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/history.hpp>
 #include <wallet/social/error_codes.hpp>
 #include <wallet/social/totals.hpp>
 
@@ -77,11 +76,11 @@ Outcome<std::map<std::string, User>> read_parties(sql::Database& database,
         }
     }
     TRY(const auto found,
-        database.run_each(payments::select_users(" FROM people p WHERE p.address = $1"),
+        database.run_each(users::select_users(" FROM people p WHERE p.address = $1"),
                           std::move(addresses)));
     for (const std::vector<sql::Row>& rows : found) {
         for (const sql::Row& row : rows) {
-            User user = payments::user_from_row(row);
+            User user = users::user_from_row(row);
             const std::string address = to_hex0x(user.address);
             out[address] = std::move(user);
         }
@@ -99,7 +98,7 @@ Outcome<void> add_reaction_users(sql::Database& database, const User& viewer,
         JOIN people p ON p.id = r.person ORDER BY r.at_ms, r.person)";
     constexpr std::string_view SELECT_OWN =
         "SELECT 1 FROM post_reactions WHERE post = $1 AND emoji = $2 AND person = $3";
-    TRY(const auto own_ids, payments::account_ids(database, viewer));
+    TRY(const auto own_ids, users::account_ids(database, viewer));
     std::vector<Reaction*> reactions;
     sql::Executions keys;
     sql::Executions own_keys;
@@ -117,9 +116,9 @@ Outcome<void> add_reaction_users(sql::Database& database, const User& viewer,
     for (size_t i = 0; i < reactions.size(); ++i) {
         for (const sql::Row& row : names[i]) {
             reactions[i]->names.push_back(
-                payments::colleague_name({.name = row.text("name"),
-                                          .email = row.text("email"),
-                                          .email_trusted = row.flag("email_trusted")}));
+                users::colleague_name({.name = row.text("name"),
+                                       .email = row.text("email"),
+                                       .email_trusted = row.flag("email_trusted")}));
         }
         reactions[i]->mine =
             !std::ranges::all_of(std::span(own).subspan(i * own_ids.size(), own_ids.size()),
@@ -202,7 +201,7 @@ Outcome<Post> find_post(sql::Database& database, const User& viewer,
     if (!id.empty()) {
         TRY(posts, read_posts(database, viewer, {&id, 1}));
     }
-    if (posts.empty() || (posts[0].hidden && viewer.role != payments::Role::admin)) {
+    if (posts.empty() || (posts[0].hidden && viewer.role != users::Role::admin)) {
         return fail(POST_NOT_FOUND, msg::post_not_found());
     }
     return std::move(posts[0]);

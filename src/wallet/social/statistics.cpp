@@ -1,9 +1,9 @@
 #include <wallet/social/statistics.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/company.hpp>
 #include <wallet/social/post_index.hpp>
 #include <wallet/social/supply.hpp>
+#include <wallet/users/company.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -50,7 +50,7 @@ Outcome<std::vector<DepartmentTotal>> read_department_totals(
     constexpr std::string_view COUNT_USERS = R"(
         SELECT department, CAST(sum(active) AS BIGINT) AS users FROM people GROUP BY department
         UNION ALL SELECT department, -active FROM people WHERE id = $1)";
-    TRY(const auto users, database.run(COUNT_USERS, {std::string(payments::TREASURY_ID)}));
+    TRY(const auto users, database.run(COUNT_USERS, {std::string(users::TREASURY_ID)}));
     TRY(const auto given, read_totals(database, DEPARTMENT_TOTALS, months));
     TRY(const auto givers, read_totals(database, LATEST_GIVER_TOTALS, months));
     std::map<std::string, DepartmentTotal> all;
@@ -83,11 +83,11 @@ Outcome<Recognition> read_recognition(sql::Database& database, const User& perso
     TRY(const auto received, read_totals(database, RECEIVED_TOTALS, {&address, 1}));
     TRY(const auto given, read_totals(database, GIVER_TOTALS, {&address, 1}));
     // Any other category is the giver's own text, which no administrator could hide here.
-    TRY(const payments::Company company, payments::read_company(database));
+    TRY(const users::Company company, users::read_company(database));
     Totals by_value = received[0];
     std::erase_if(by_value, [&](const auto& total) {
         return !total.first.empty() &&
-               std::ranges::count(company.values, total.first, &payments::CompanyValue::id) == 0;
+               std::ranges::count(company.values, total.first, &users::CompanyValue::id) == 0;
     });
     return Recognition{.received = sum_of(received[0]),
                        .given_count = sum_of(given[0]).count,
@@ -95,7 +95,7 @@ Outcome<Recognition> read_recognition(sql::Database& database, const User& perso
 }
 
 Outcome<Overview> read_overview(sql::Database& database, int64_t months, uint64_t now_ms) {
-    TRY(const payments::Company company, payments::read_company(database));
+    TRY(const users::Company company, users::read_company(database));
     const cctz::time_zone zone = company.zone();
     const cctz::civil_month current = month_at(static_cast<int64_t>(now_ms), zone);
     Overview out;

@@ -14,7 +14,7 @@ struct PersonId : api::Input {
 
 Outcome<Recognition> get_recognition(Request& request, const PersonId& in) {
     TRY(const User person,
-        payments::find_owner(request.database, in.id.empty() ? request.caller().id : in.id));
+        users::find_owner(request.database, in.id.empty() ? request.caller().id : in.id));
     TRY_VOID(catch_up(request));
     return read_recognition(request.database, person);
 }
@@ -47,7 +47,7 @@ Outcome<ShownOverview> get_overview(Request& request, const Months& in) {
     TRY(const bool posts_current, is_post_index_current(database));
     TRY(const int64_t open_reports, count_open_reports(database));
     TRY(Overview overview,
-        read_overview(database, static_cast<int64_t>(in.count), payments::now_ms()));
+        read_overview(database, static_cast<int64_t>(in.count), store::now_ms()));
     return ShownOverview{std::move(overview), open_reports,
                          changes >= SUPPLY_BATCH || !posts_current};
 }

@@ -1,7 +1,7 @@
 #include <wallet/social/supply.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/payments/entries.hpp>
 #include <wallet/social/post_index.hpp>
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include <wallet/social/totals.hpp>
 
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
 
 #include <set>
 
@@ -44,7 +44,7 @@ void TotalChanges::change(const IndexedBonus& bonus, const Total& by) {
     if (bonus.reversed || bonus.post.empty()) {
         return;
     }
-    if (bonus.category == payments::REACTION_CATEGORY) {
+    if (bonus.category == store::REACTION_CATEGORY) {
         changes_[REACTION_TOTALS][bonus.post][bonus.emoji] += by;
         return;
     }

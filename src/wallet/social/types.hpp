@@ -2,13 +2,13 @@
 #pragma once
 
 #include <common/base/uint256.hpp>
-#include <wallet/payments/page.hpp>
-#include <wallet/payments/users.hpp>
+#include <wallet/store/page.hpp>
+#include <wallet/users/users.hpp>
 
 namespace otento::social {
 
-using payments::Page;
-using payments::User;
+using store::Page;
+using users::User;
 
 /// Selects a page of a list.
 struct PageRequest {

@@ -1,11 +1,11 @@
 // Handlers for the allowance schedule and its overrides.
 #include <common/base/hex.hpp>
-#include <wallet/payments/employees.hpp>
-#include <wallet/payments/user_text.hpp>
+#include <wallet/accounts/employees.hpp>
 #include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/handlers.hpp>
 #include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
+#include <wallet/users/user_text.hpp>
 
 namespace otento::treasury {
 namespace {
@@ -25,7 +25,7 @@ void describe(Output& out, const Allowance& allowance) {
 }
 
 Outcome<Allowance> get_allowance(Request& request) {
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     TRY(const Schedule schedule, read_schedule(request.database, now));
     TRY(const uint256 amount, allowance_of(request.database, schedule, request.caller().id));
     return Allowance{schedule.interval == Interval::off ? uint256{} : amount, schedule.interval,
@@ -48,7 +48,7 @@ void describe(Output& out, const ScheduleState& state) {
 }
 
 Outcome<ScheduleState> get_schedule(Request& request) {
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     // The schedule is read first, so a renewal that starts meanwhile is counted in `pending`.
     TRY(const Schedule schedule, read_schedule(request.database, now));
     TRY(const Budget budget, read_budget(request.database, schedule.amount));
@@ -78,7 +78,7 @@ Outcome<ScheduleOrProposal> post_schedule(Request& request, const NewSchedule& i
     if (!in.coins && in.interval != Interval::off) {
         return fail(INVALID_AMOUNT, msg::amount_required());
     }
-    TRY(const Schedule before, read_schedule(request.database, payments::now_ms()));
+    TRY(const Schedule before, read_schedule(request.database, store::now_ms()));
     TRY(const Submission submission,
         change_schedule(request.admin_context(), *in.interval, in.coins.value_or(before.amount)));
     if (!submission.proposal_id.empty()) {
@@ -97,7 +97,7 @@ Outcome<Override> override_at_cursor(const std::string& cursor) {
     if (cursor.empty()) {
         return Override{};
     }
-    if (space == std::string::npos || payments::valid_prefix(text, text.size()) != text) {
+    if (space == std::string::npos || users::valid_prefix(text, text.size()) != text) {
         return fail(INVALID_REQUEST, msg::cursor_invalid());
     }
     return Override{.department = text.substr(space + 1), .user_id = text.substr(0, space)};
@@ -112,16 +112,16 @@ void describe(Output& out, const ListedOverride& one) {
     out.field("amount", one.amount.value_or(uint256{}));
 }
 
-Outcome<payments::Page<ListedOverride>> get_overrides(Request& request, const api::Paging& in) {
+Outcome<store::Page<ListedOverride>> get_overrides(Request& request, const api::Paging& in) {
     TRY(const Override after, override_at_cursor(in.after));
     TRY(auto overrides,
         list_overrides(request.database, after, static_cast<int64_t>(in.limit + 1)));
-    auto page = payments::page_of(api::views_of<ListedOverride>(std::move(overrides)), in.limit,
-                                  [](const Override& last) {
-                                      return to_hex(bytes_of(last.user_id + " " + last.department));
-                                  });
+    auto page = store::page_of(api::views_of<ListedOverride>(std::move(overrides)), in.limit,
+                               [](const Override& last) {
+                                   return to_hex(bytes_of(last.user_id + " " + last.department));
+                               });
     for (ListedOverride& one : page.items) {
-        TRY(one.user, payments::find_user(request.database, one.user_id));
+        TRY(one.user, users::find_user(request.database, one.user_id));
     }
     return page;
 }
@@ -134,7 +134,7 @@ struct OverrideFields : api::Input {
         optional_amount("amount", "The allowance, or empty to remove the override", NEEDS_AMOUNT);
 
     [[nodiscard]] Outcome<Override> parsed() const {
-        TRY(std::string name, payments::parse_department(department));
+        TRY(std::string name, accounts::parse_department(department));
         return Override{std::move(name), user, coins};
     }
 };
@@ -159,11 +159,11 @@ Outcome<ChangePreview> get_change_preview(Request& request, const PreviewFields&
                     : fail(INVALID_AMOUNT, msg::amount_required());
 }
 
-Outcome<Submission> carry_out_schedule(Request& request, const payments::AuditRecord& record) {
+Outcome<Submission> carry_out_schedule(Request& request, const approvals::AuditRecord& record) {
     return approve_schedule_change(request.admin_context(), record);
 }
 
-Outcome<Submission> carry_out_raises(Request& request, const payments::AuditRecord& record) {
+Outcome<Submission> carry_out_raises(Request& request, const approvals::AuditRecord& record) {
     return approve_raises(request.admin_context(), record);
 }
 

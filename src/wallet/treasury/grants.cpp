@@ -2,9 +2,9 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
-#include <wallet/payments/admin_operations.hpp>
-#include <wallet/payments/events.hpp>
-#include <wallet/payments/history.hpp>
+#include <wallet/approvals/admin_operations.hpp>
+#include <wallet/payments/entries.hpp>
+#include <wallet/store/events.hpp>
 #include <wallet/treasury/raises.hpp>
 
 #include <fmt/format.h>
@@ -15,7 +15,7 @@
 namespace otento::treasury {
 namespace {
 
-using payments::stored_amount;
+using approvals::stored_amount;
 
 /// The users whom one run handles. On SQLite, other payments wait until the run has ended.
 constexpr int64_t QUEUED_USERS_PER_RUN = 1'000;
@@ -83,7 +83,7 @@ Outcome<std::vector<std::string>> take_queued_users(sql::Database& database) {
     sql::Executions keys;
     for (const sql::Row& row : rows) {
         keys.push_back({row.text()});
-        if (row.text() != payments::TREASURY_ID) {
+        if (row.text() != users::TREASURY_ID) {
             out.push_back(row.text());
         }
     }
@@ -230,17 +230,17 @@ Outcome<void> retry_batch(const Services& services, Schedule& schedule, const sq
 
 Outcome<void> announce_batch(sql::Database& database, const Schedule& schedule,
                              const sql::Row& batch) {
-    std::vector<payments::Event> events;
+    std::vector<store::Event> events;
     const uint256 amount = batch.amount("amount");
     for (const std::string& id : split_words(batch.text("people"))) {
-        events.push_back({.id = fmt::format("{} {} {}", payments::ALLOWANCE_RENEWED,
-                                            schedule.period.first_day, id),
-                          .type = std::string(payments::ALLOWANCE_RENEWED),
-                          .user_id = id,
-                          .subject = std::to_string(schedule.renews_ms),
-                          .amount = amount});
+        events.push_back(
+            {.id = fmt::format("{} {} {}", store::ALLOWANCE_RENEWED, schedule.period.first_day, id),
+             .type = std::string(store::ALLOWANCE_RENEWED),
+             .user_id = id,
+             .subject = std::to_string(schedule.renews_ms),
+             .amount = amount});
     }
-    return payments::record_events(database, events);
+    return store::record_events(database, events);
 }
 
 }  // namespace

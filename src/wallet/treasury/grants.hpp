@@ -1,5 +1,5 @@
 // Grants the scheduled allowances of queued users, and revokes those of disabled users. All
-// functions that write need the lock of payments::lock_admin_operations().
+// functions that write need the lock of approvals::lock_admin_operations().
 #pragma once
 
 #include <wallet/treasury/schedule.hpp>

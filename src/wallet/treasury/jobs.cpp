@@ -1,8 +1,8 @@
 // The background jobs for allowances, reminders, reversals and leavers.
 #include <wallet/treasury/handlers.hpp>
 
+#include <wallet/approvals/admin_operations.hpp>
 #include <wallet/coin/coin.hpp>
-#include <wallet/payments/admin_operations.hpp>
 #include <wallet/treasury/leavers.hpp>
 #include <wallet/treasury/reminders.hpp>
 #include <wallet/treasury/renewal.hpp>
@@ -33,7 +33,7 @@ Outcome<bool> run_with_index(api::Context& context, sql::Database& database) {
     const Services services{.database = database,
                             .signer = context.signer(),
                             .coin = context.coin,
-                            .now_ms = payments::now_ms()};
+                            .now_ms = store::now_ms()};
     TRY(const bool has_work, HAS_WORK(services));
     if (!has_work || context.outbox.status().behind || !require_current_index(context, database)) {
         return false;
@@ -58,7 +58,7 @@ Outcome<bool> run_reminders(api::Context& context, sql::Database& database) {
     if (context.outbox.status().behind) {
         return false;
     }
-    TRY(auto claimed, claim_reminder_page(database, payments::now_ms()));
+    TRY(auto claimed, claim_reminder_page(database, store::now_ms()));
     if (claimed) {
         // After a failure, the claim expires and a later run takes the page again.
         static_cast<void>(
@@ -83,7 +83,7 @@ Outcome<void> require_current_index(api::Context& context, sql::Database& databa
         SELECT value, (SELECT 1 FROM payments WHERE state = 'sending' AND replay > 0 LIMIT 1) AS replaying
         FROM marks WHERE name = $1)";
     const payments::IndexStatus index = context.outbox.status();
-    TRY(const auto rows, database.run(SELECT, {std::string(payments::NEXT_EVENT_BLOCK_KEY)}));
+    TRY(const auto rows, database.run(SELECT, {std::string(store::NEXT_EVENT_BLOCK_KEY)}));
     // A stored position before the indexer's shows a restore that the indexer has not noticed yet.
     if (index.recovering || !index.verified || rows.empty() || rows[0].flag("replaying") ||
         rows[0].amount("value") <= uint256(index.indexed)) {

@@ -1,12 +1,12 @@
 #include <wallet/treasury/leavers.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/accounts/user_changes.hpp>
 #include <wallet/coin/abi.hpp>
-#include <wallet/payments/company.hpp>
 #include <wallet/payments/contract_calls.hpp>
-#include <wallet/payments/user_changes.hpp>
 #include <wallet/treasury/error_codes.hpp>
 #include <wallet/treasury/indirect_actions.hpp>
+#include <wallet/users/company.hpp>
 
 #include <fmt/format.h>
 
@@ -63,7 +63,7 @@ payments::PaymentRequest leaver_request(const Leaver& leaver, const uint256& amo
 /// Returns the amount that this departure burned before the database was restored, if it did.
 Outcome<std::optional<uint256>> find_lost_burn(const AdminContext& context, const Leaver& leaver,
                                                const User& user) {
-    TRY(const auto treasury, payments::find_user(context.database, payments::TREASURY_ID));
+    TRY(const auto treasury, users::find_user(context.database, users::TREASURY_ID));
     const payments::ContractCall call{
         .sender = treasury.value_or(User{}).address,
         .data = payments::encode_contract_call(context.coin, context.admin,
@@ -73,10 +73,10 @@ Outcome<std::optional<uint256>> find_lost_burn(const AdminContext& context, cons
     return lost[0] ? coin::word_at(BytesView(lost[0]->call.data).subspan(4), 1) : std::nullopt;
 }
 
-Outcome<payments::Action> leaver_action(const AdminContext& context, const Leaver& leaver,
-                                        const uint256& amount) {
-    TRY(const std::string user, payments::user_label(context.database, leaver.user_id));
-    return payments::Action{
+Outcome<approvals::Action> leaver_action(const AdminContext& context, const Leaver& leaver,
+                                         const uint256& amount) {
+    TRY(const std::string user, approvals::user_label(context.database, leaver.user_id));
+    return approvals::Action{
         .kind = LEAVER_ACTION,
         .user_id = leaver.user_id,
         .amount = amount,
@@ -107,7 +107,7 @@ Outcome<void> retry_leaver(const Services& services, Leaver leaver) {
 
 /// Creates the burn, and records it or the signer's rejection in the audit log.
 Outcome<void> burn_for_leaver(const Services& services, Leaver leaver,
-                              payments::AuditRecord record) {
+                              approvals::AuditRecord record) {
     const AdminContext context = services.as_wallet();
     const payments::PaymentRequest request = leaver_request(leaver, record.action.amount);
     const auto created = payments::create_treasury_payments(
@@ -117,26 +117,27 @@ Outcome<void> burn_for_leaver(const Services& services, Leaver leaver,
     }
     ++leaver.attempts;
     leaver.payment_id = created ? created->front().id : "";
-    const payments::AdminOperation operation{.amount = request.amount,
-                                             .payment_id = leaver.payment_id,
-                                             .failure = created ? Message() : created.error().text};
+    const approvals::AdminOperation operation{
+        .amount = request.amount,
+        .payment_id = leaver.payment_id,
+        .failure = created ? Message() : created.error().text};
     record.operations = {&operation, 1};
-    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(approvals::record_action(context, record));
     return created ? postpone_leaver(services, leaver, LEAVER_POLL_MS)
                    : retry_leaver(services, leaver);
 }
 
 Outcome<void> settle_leaver(const Services& services, const Leaver& leaver,
-                            const payments::Company& company) {
+                            const users::Company& company) {
     sql::Database& database = services.database;
     const AdminContext context = services.as_wallet();
-    TRY(const auto user, payments::find_user(database, leaver.user_id));
+    TRY(const auto user, users::find_user(database, leaver.user_id));
     if (company.leaver_balance != "burn" || !user || user->active || !user->merged_into.empty()) {
         return forget_leaver(database, leaver);
     }
     const uint64_t grace_ms = company.leaver_grace_days * 86'400'000;
     const uint64_t absent_ms = services.now_ms - std::min(services.now_ms, leaver.left_ms);
-    TRY(const auto successor, payments::find_conflict(database, user->id));
+    TRY(const auto successor, accounts::find_conflict(database, user->id));
     if (leaver.attempts == 0 && (absent_ms < grace_ms || successor)) {
         return postpone_leaver(
             services, leaver,
@@ -156,17 +157,17 @@ Outcome<void> settle_leaver(const Services& services, const Leaver& leaver,
     if (!lost && balance.is_zero()) {
         return forget_leaver(database, leaver);
     }
-    TRY(const payments::Action action, leaver_action(context, leaver, lost.value_or(balance)));
-    TRY(const payments::LimitUsage usage, read_highest_usage(services));
+    TRY(const approvals::Action action, leaver_action(context, leaver, lost.value_or(balance)));
+    TRY(const approvals::LimitUsage usage, read_highest_usage(services));
     const auto clearance =
-        lost ? payments::Clearance::free : payments::clear_supply_change(usage, balance);
-    if (clearance == payments::Clearance::proposal) {
-        TRY_VOID(payments::store_proposal(context, payments::new_id(), action));
+        lost ? approvals::Clearance::free : approvals::clear_supply_change(usage, balance);
+    if (clearance == approvals::Clearance::proposal) {
+        TRY_VOID(approvals::store_proposal(context, store::new_id(), action));
         return forget_leaver(database, leaver);
     }
     return burn_for_leaver(
         services, leaver,
-        {.action = action, .counts_against_limit = clearance == payments::Clearance::counted});
+        {.action = action, .counts_against_limit = clearance == approvals::Clearance::counted});
 }
 
 }  // namespace
@@ -180,14 +181,14 @@ Outcome<bool> has_leaver_work(const Services& services) {
 
 Outcome<Progress> settle_leavers(const Services& services) {
     sql::Database& database = services.database;
-    return payments::transact_as_admin(database, [&]() -> Outcome<Progress> {
+    return approvals::transact_as_admin(database, [&]() -> Outcome<Progress> {
         // Without this lock, a user could be enabled again while their coins are being burned.
-        TRY_VOID(payments::lock_users(database));
+        TRY_VOID(users::lock_users(database));
         TRY(const auto returned, database.run(SELECT_RETURNED_LEAVERS));
         for (const sql::Row& row : returned) {
-            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), row.text()));
+            TRY_VOID(approvals::withdraw_proposal(services.as_wallet(), row.text()));
         }
-        TRY(const payments::Company company, payments::read_company(database));
+        TRY(const users::Company company, users::read_company(database));
         TRY(const auto rows, database.run(SELECT_DUE_LEAVERS, due_leaver_values(services.now_ms)));
         for (const sql::Row& row : rows) {
             TRY_VOID(settle_leaver(
@@ -203,13 +204,14 @@ Outcome<Progress> settle_leavers(const Services& services) {
     });
 }
 
-Outcome<Submission> approve_leaver_burn(const AdminContext& context, payments::AuditRecord record) {
+Outcome<Submission> approve_leaver_burn(const AdminContext& context,
+                                        approvals::AuditRecord record) {
     sql::Database& database = context.database;
     const Leaver leaver{.user_id = record.action.user_id,
                         .key = record.action.details["key"],
                         .attempts = static_cast<int64_t>(
-                            payments::stored_amount(record.action.details["attempts"]).limbs[0])};
-    TRY(const auto user, payments::find_user(database, leaver.user_id));
+                            approvals::stored_amount(record.action.details["attempts"]).limbs[0])};
+    TRY(const auto user, users::find_user(database, leaver.user_id));
     if (!user || user->active || !user->merged_into.empty()) {
         return fail(PROPOSAL_OBSOLETE, msg::leaver_returned());
     }
@@ -230,9 +232,9 @@ Outcome<Submission> approve_leaver_burn(const AdminContext& context, payments::A
     TRY(const auto created,
         payments::create_treasury_payments(database, context.signer, context.coin, context.admin,
                                            {&request, 1}));
-    const payments::AdminOperation operation{.amount = amount, .payment_id = created[0].id};
+    const approvals::AdminOperation operation{.amount = amount, .payment_id = created[0].id};
     record.operations = {&operation, 1};
-    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(approvals::record_action(context, record));
     return Submission{.payment_ids = {created[0].id}};
 }
 

@@ -1,7 +1,7 @@
 // Burns the coins of disabled users if the company's settings say so.
 #pragma once
 
-#include <wallet/payments/proposals.hpp>
+#include <wallet/approvals/proposals.hpp>
 #include <wallet/treasury/services.hpp>
 
 namespace otento::treasury {
@@ -17,6 +17,6 @@ inline constexpr const char* LEAVER_ACTION = "leaver";
 
 /// Carries out a proposal of settle_leavers(), subject to charge_approver().
 [[nodiscard]] Outcome<Submission> approve_leaver_burn(const AdminContext& context,
-                                                      payments::AuditRecord record);
+                                                      approvals::AuditRecord record);
 
 }  // namespace otento::treasury

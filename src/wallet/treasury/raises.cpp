@@ -1,6 +1,6 @@
 #include <wallet/treasury/raises.hpp>
 
-#include <wallet/payments/metadata.hpp>
+#include <wallet/store/metadata.hpp>
 #include <wallet/treasury/error_codes.hpp>
 #include <wallet/treasury/indirect_actions.hpp>
 
@@ -33,13 +33,14 @@ struct Raise {
     uint256 wanted{};
 };
 
-Outcome<payments::Action> raise_action(const AdminContext& context, std::span<const Raise> raises) {
-    payments::Action out{.kind = RAISE_ACTION, .recipients = raises.size()};
+Outcome<approvals::Action> raise_action(const AdminContext& context,
+                                        std::span<const Raise> raises) {
+    approvals::Action out{.kind = RAISE_ACTION, .recipients = raises.size()};
     std::vector<std::string> names;
     for (const Raise& raise : raises) {
         out.amount = out.amount + raise.increase;
         if (names.size() < NAMED_USERS_MAX) {
-            TRY(names.emplace_back(), payments::user_label(context.database, raise.user_id));
+            TRY(names.emplace_back(), approvals::user_label(context.database, raise.user_id));
         }
     }
     out.description =
@@ -66,8 +67,8 @@ Outcome<std::vector<Raise>> read_waiting(sql::Database& database, const std::str
 }  // namespace
 
 Outcome<void> lock_users_for_raises(sql::Database& database) {
-    TRY(const std::string limit, payments::read_metadata(database, payments::APPROVAL_LIMIT_KEY));
-    return limit.empty() ? Outcome<void>{} : payments::lock_users(database);
+    TRY(const std::string limit, store::read_metadata(database, store::APPROVAL_LIMIT_KEY));
+    return limit.empty() ? Outcome<void>{} : users::lock_users(database);
 }
 
 Outcome<std::set<std::string>> count_raises(const Services& services,
@@ -95,12 +96,12 @@ Outcome<std::set<std::string>> count_raises(const Services& services,
     }
     std::set<std::string> waiting;
     if (!raises.empty()) {
-        TRY(const payments::Action action, raise_action(services.as_wallet(), raises));
-        TRY(const payments::LimitUsage usage, read_highest_usage(services));
+        TRY(const approvals::Action action, raise_action(services.as_wallet(), raises));
+        TRY(const approvals::LimitUsage usage, read_highest_usage(services));
         sql::Executions held;
         for (const Raise& raise : raises) {
-            if (payments::clear_supply_change(usage, action.amount) !=
-                payments::Clearance::proposal) {
+            if (approvals::clear_supply_change(usage, action.amount) !=
+                approvals::Clearance::proposal) {
                 settled.push_back({raise.user_id});
             } else {
                 waiting.insert(raise.user_id);
@@ -110,8 +111,8 @@ Outcome<std::set<std::string>> count_raises(const Services& services,
         }
         TRY_VOID(database.write_each(HOLD_RAISE, std::move(held)));
         if (waiting.empty()) {
-            TRY_VOID(payments::record_action(services.as_wallet(),
-                                             {.action = action, .counts_against_limit = true}));
+            TRY_VOID(approvals::record_action(services.as_wallet(),
+                                              {.action = action, .counts_against_limit = true}));
         }
     }
     TRY_VOID(
@@ -126,24 +127,24 @@ Outcome<void> update_raise_proposals(const Services& services) {
     for (const sql::Row& proposal : open) {
         TRY(const auto waiting, read_waiting(services.database, proposal.text()));
         if (waiting.empty()) {
-            TRY_VOID(payments::withdraw_proposal(services.as_wallet(), proposal.text()));
+            TRY_VOID(approvals::withdraw_proposal(services.as_wallet(), proposal.text()));
         }
     }
     TRY(const auto raises, read_waiting(services.database, ""));
     if (raises.empty()) {
         return {};
     }
-    const std::string id = payments::new_id();
-    TRY(const payments::Action action, raise_action(services.as_wallet(), raises));
+    const std::string id = store::new_id();
+    TRY(const approvals::Action action, raise_action(services.as_wallet(), raises));
     TRY_VOID(services.database.run(
         "UPDATE allowance_raises SET proposal = $1 WHERE wanted <> '' AND proposal = ''", {id}));
     std::vector<std::string> recipients;
     std::ranges::transform(raises, std::back_inserter(recipients), &Raise::user_id);
-    TRY_VOID(payments::store_proposal(services.as_wallet(), id, action, recipients));
+    TRY_VOID(approvals::store_proposal(services.as_wallet(), id, action, recipients));
     return {};
 }
 
-Outcome<Submission> approve_raises(const AdminContext& context, payments::AuditRecord record) {
+Outcome<Submission> approve_raises(const AdminContext& context, approvals::AuditRecord record) {
     sql::Database& database = context.database;
     TRY_VOID(lock_users_for_raises(database));
     TRY(const auto raises, read_waiting(database, record.request_id));
@@ -152,7 +153,7 @@ Outcome<Submission> approve_raises(const AdminContext& context, payments::AuditR
     }
     const uint256 shown = record.action.amount;
     TRY(record.action, raise_action(context, raises));
-    TRY_VOID(payments::check_covered(shown, record.action.amount));
+    TRY_VOID(approvals::check_covered(shown, record.action.amount));
     TRY(const auto proposed, charge_approver(context, record));
     if (proposed) {
         return *proposed;
@@ -165,7 +166,7 @@ Outcome<Submission> approve_raises(const AdminContext& context, payments::AuditR
         database.run("UPDATE allowance_raises SET approved = wanted, wanted = '' "
                      "WHERE wanted <> '' AND proposal = $1",
                      {record.request_id}));
-    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(approvals::record_action(context, record));
     return Submission{};
 }
 

@@ -1,8 +1,8 @@
 // Counts against the approval limit what scheduled allowances rise by when users join or change
-// department. All functions need the lock of payments::lock_admin_operations().
+// department. All functions need the lock of approvals::lock_admin_operations().
 #pragma once
 
-#include <wallet/payments/proposals.hpp>
+#include <wallet/approvals/proposals.hpp>
 #include <wallet/treasury/schedule.hpp>
 
 #include <set>
@@ -38,7 +38,7 @@ struct FirstGrant {
 [[nodiscard]] Outcome<void> update_raise_proposals(const Services& services);
 /// Carries out such a proposal, which queues its users again.
 [[nodiscard]] Outcome<Submission> approve_raises(const AdminContext& context,
-                                                 payments::AuditRecord record);
+                                                 approvals::AuditRecord record);
 
 /// Records that the schedule change `change_id` counts the allowances of the enabled users in
 /// `scope`. A scope without a department and a user is the whole company.

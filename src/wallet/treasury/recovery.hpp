@@ -13,7 +13,7 @@ inline constexpr std::string_view HAS_LOST_CALLS = R"(EXISTS (
 /// Examines the treasury's next lost transactions in the ledger's order. Stores those that have one
 /// of the labels of grants.hpp as payments, and applies them to `schedule` and the recorded grants.
 /// It also stores mint allowances as payments. The caller must hold the lock of
-/// payments::lock_admin_operations().
+/// approvals::lock_admin_operations().
 [[nodiscard]] Outcome<void> recover_allowances(const Services& services, Schedule& schedule);
 
 }  // namespace otento::treasury

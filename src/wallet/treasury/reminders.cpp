@@ -1,7 +1,7 @@
 #include <wallet/treasury/reminders.hpp>
 
 #include <common/base/hex.hpp>
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
 
@@ -61,12 +61,12 @@ Outcome<std::optional<ReminderPage>> claim_reminder_page(sql::Database& database
 Outcome<void> record_reminders(sql::Database& database, const ReminderPage& page,
                                std::span<const uint256> left) {
     ASSERT(left.size() == page.user_ids.size());
-    std::vector<payments::Event> events;
+    std::vector<store::Event> events;
     for (size_t i = 0; i < left.size(); ++i) {
         if (!left[i].is_zero()) {
-            events.push_back({.id = fmt::format("{} {} {}", payments::ALLOWANCE_EXPIRING,
+            events.push_back({.id = fmt::format("{} {} {}", store::ALLOWANCE_EXPIRING,
                                                 page.period.first_day, page.user_ids[i]),
-                              .type = std::string(payments::ALLOWANCE_EXPIRING),
+                              .type = std::string(store::ALLOWANCE_EXPIRING),
                               .user_id = page.user_ids[i],
                               .subject = std::to_string(page.expires_ms),
                               .amount = left[i]});
@@ -81,7 +81,7 @@ Outcome<void> record_reminders(sql::Database& database, const ReminderPage& page
                 {is_last ? page.period.first_day : 0,
                  is_last ? std::string() : reminder_cursor(page.period, page.user_ids.back()),
                  page.period.first_day}));
-        return updated.empty() ? Outcome<void>{} : payments::record_events(database, events);
+        return updated.empty() ? Outcome<void>{} : store::record_events(database, events);
     });
 }
 

@@ -1,7 +1,7 @@
 #include <wallet/treasury/renewal.hpp>
 
-#include <wallet/payments/approval_limit.hpp>
-#include <wallet/payments/audit_log.hpp>
+#include <wallet/approvals/approval_limit.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/recovery.hpp>
@@ -74,8 +74,8 @@ Outcome<Progress> renew(const Services& services, Schedule& schedule) {
     schedule.payment = created->front().id;
     ++schedule.renewals;
     TRY_VOID(queue_all_users(services.database));
-    const payments::AdminOperation operation{.payment_id = schedule.payment};
-    TRY_VOID(payments::record_action(
+    const approvals::AdminOperation operation{.payment_id = schedule.payment};
+    TRY_VOID(approvals::record_action(
         context, {.action = {.kind = RENEWAL_ACTION, .description = msg::renew_allowances()},
                   .operations = {&operation, 1}}));
     return Progress{.awaited = schedule.payment};
@@ -146,7 +146,7 @@ Outcome<bool> has_allowance_work(const Services& services) {
 }
 
 Outcome<Progress> advance_allowances(const Services& services) {
-    return payments::transact_as_admin(services.database, [&]() -> Outcome<Progress> {
+    return approvals::transact_as_admin(services.database, [&]() -> Outcome<Progress> {
         TRY(AllowanceState state, read_allowance_state(services));
         TRY(Progress out, take_allowance_step(services, state));
         TRY_VOID(write_schedule(services.database, state.schedule));

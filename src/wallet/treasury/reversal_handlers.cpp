@@ -1,7 +1,8 @@
 // Handlers that preview and carry out reversals.
-#include <wallet/payments/user_text.hpp>
+#include <wallet/approvals/approval_limit.hpp>
 #include <wallet/treasury/handlers.hpp>
 #include <wallet/treasury/reversals.hpp>
+#include <wallet/users/user_text.hpp>
 
 namespace otento::treasury {
 namespace {
@@ -24,8 +25,8 @@ void describe(Output& out, const Preview& preview) {
 Outcome<Preview> get_reversal(Request& request, const Transaction& in) {
     TRY(const Reversal reversal, preview_reversal(request.admin_context(), in.hash));
     TRY(const auto clearance,
-        payments::clear_supply_change(request.admin_context(), reversal.amount));
-    return Preview{reversal, !reversal.problem && clearance == payments::Clearance::proposal};
+        approvals::clear_supply_change(request.admin_context(), reversal.amount));
+    return Preview{reversal, !reversal.problem && clearance == approvals::Clearance::proposal};
 }
 
 api::Sent<api::Progress> respond_to_reversal(const Request& request, const Submission& submission) {
@@ -45,7 +46,7 @@ api::Sent<api::Progress> respond_to_reversal(const Request& request, const Submi
 struct ReversalFields : api::Input {
     std::vector<std::string> transactions =
         list("transactions", "The hashes of up to 20 transactions");
-    std::string reason{payments::trim_spaces(
+    std::string reason{users::trim_spaces(
         required("reason", "The reason, which both users see, in up to 280 characters"))};
 };
 
@@ -61,7 +62,7 @@ Outcome<api::Sent<api::Progress>> post_reversals(Request& request, const Reversa
                : request.send(api::Progress{.state = "failed", .failure = submission.error().text});
 }
 
-Outcome<Submission> carry_out_reversal(Request& request, const payments::AuditRecord& record) {
+Outcome<Submission> carry_out_reversal(Request& request, const approvals::AuditRecord& record) {
     TRY_VOID(require_current_index(request.context, request.database));
     return approve_reversal(request.admin_context(), record);
 }

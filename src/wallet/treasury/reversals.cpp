@@ -3,9 +3,9 @@
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <ledger/types/transaction.hpp>
-#include <wallet/payments/approvals.hpp>
+#include <wallet/approvals/approvals.hpp>
 #include <wallet/payments/contract_calls.hpp>
-#include <wallet/payments/events.hpp>
+#include <wallet/store/events.hpp>
 #include <wallet/treasury/error_codes.hpp>
 
 #include <fmt/format.h>
@@ -51,10 +51,10 @@ constexpr std::string_view UPDATE_REVERSAL = R"(
 Outcome<std::optional<User>> owner_of_address(sql::Database& database, const std::string& address) {
     TRY(const auto rows,
         database.run("SELECT id, merged_into FROM people WHERE address = $1", {address}));
-    if (rows.empty() || rows[0].text("id") == payments::TREASURY_ID) {
+    if (rows.empty() || rows[0].text("id") == users::TREASURY_ID) {
         return std::optional<User>{};
     }
-    return payments::find_user(
+    return users::find_user(
         database, rows[0].text(rows[0].text("merged_into").empty() ? "id" : "merged_into"));
 }
 
@@ -86,7 +86,7 @@ payments::PaymentRequest reversal_request(const Reversal& reversal, const std::s
 }
 
 Outcome<bool> is_reversal_lost(const AdminContext& context, const Reversal& reversal) {
-    TRY(const auto treasury, payments::find_user(context.database, payments::TREASURY_ID));
+    TRY(const auto treasury, users::find_user(context.database, users::TREASURY_ID));
     const bool is_bonus = reversal.kind == "bonus";
     const payments::ContractCall call{
         .sender = is_bonus ? treasury.value_or(User{}).address : reversal.to->address,
@@ -164,10 +164,10 @@ Outcome<std::vector<Reversal>> plan_reversals(const AdminContext& context,
     return out;
 }
 
-Outcome<payments::Action> reversal_action(const AdminContext& context,
-                                          const std::vector<Reversal>& reversals,
-                                          const std::string& reason) {
-    payments::Action out{.kind = REVERSAL_ACTION, .recipients = reversals.size(), .note = reason};
+Outcome<approvals::Action> reversal_action(const AdminContext& context,
+                                           const std::vector<Reversal>& reversals,
+                                           const std::string& reason) {
+    approvals::Action out{.kind = REVERSAL_ACTION, .recipients = reversals.size(), .note = reason};
     std::string& hashes = out.details["transactions"];
     std::vector<std::string> parties;
     for (const Reversal& one : reversals) {
@@ -179,12 +179,12 @@ Outcome<payments::Action> reversal_action(const AdminContext& context,
     if (reversals.size() != 1) {
         const Message summary =
             msg::reverse_payments({.amount = amount, .count = reversals.size(), .reason = reason});
-        TRY(out.description, payments::with_user_labels(context.database, summary, parties));
+        TRY(out.description, approvals::with_user_labels(context.database, summary, parties));
         return out;
     }
     out.user_id = reversals[0].to->id;
-    TRY(const std::string from, payments::user_label(context.database, reversals[0].from->id));
-    TRY(const std::string to, payments::user_label(context.database, out.user_id));
+    TRY(const std::string from, approvals::user_label(context.database, reversals[0].from->id));
+    TRY(const std::string to, approvals::user_label(context.database, out.user_id));
     out.description =
         reversals[0].kind == "bonus"
             ? msg::reverse_bonus({.amount = amount, .from = from, .reason = reason, .to = to})
@@ -195,7 +195,7 @@ Outcome<payments::Action> reversal_action(const AdminContext& context,
 /// Creates the payments of reversals, and records them. Call it in a transaction.
 Outcome<Submission> create_reversals(const AdminContext& context,
                                      const std::vector<Reversal>& reversals,
-                                     payments::AuditRecord record) {
+                                     approvals::AuditRecord record) {
     sql::Database& database = context.database;
     std::vector<payments::PaymentRequest> requests;
     requests.reserve(reversals.size());
@@ -207,7 +207,7 @@ Outcome<Submission> create_reversals(const AdminContext& context,
     }
     TRY(auto results, payments::create_payments(database, context.signer, context.coin, orders));
     Submission out;
-    std::vector<payments::AdminOperation> operations;
+    std::vector<approvals::AdminOperation> operations;
     for (size_t i = 0; i < reversals.size(); ++i) {
         const Reversal& one = reversals[i];
         TRY(const payments::CreatedPayment created, std::move(results[i]));
@@ -222,7 +222,7 @@ Outcome<Submission> create_reversals(const AdminContext& context,
         operations.push_back({.position = i, .amount = one.amount, .payment_id = id});
     }
     record.operations = operations;
-    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(approvals::record_action(context, record));
     return out;
 }
 
@@ -233,10 +233,10 @@ Outcome<void> update_reversal(sql::Database& database, const std::string& paymen
     }
     const sql::Row& row = rows[0];
     for (const std::string& user_id : {row.text("sender"), row.text("receiver")}) {
-        TRY_VOID(payments::record_event(
+        TRY_VOID(store::record_event(
             database,
-            {.id = fmt::format("{} {} {}", payments::PAYMENT_REVERSED, row.text("tx"), user_id),
-             .type = std::string(payments::PAYMENT_REVERSED),
+            {.id = fmt::format("{} {} {}", store::PAYMENT_REVERSED, row.text("tx"), user_id),
+             .type = std::string(store::PAYMENT_REVERSED),
              .user_id = user_id,
              .actor_id = row.text("person"),
              .subject = row.text("tx"),
@@ -286,32 +286,32 @@ Outcome<Submission> reverse_transactions(const AdminContext& context,
     if (reason.empty()) {
         return fail(INVALID_REQUEST, msg::reversal_needs_reason());
     }
-    TRY_VOID(payments::validate_message(reason));
+    TRY_VOID(approvals::validate_message(reason));
     const std::string id =
-        payments::make_request_id(context, {.kind = REVERSAL_ACTION, .note = reason},
-                                  fmt::format("{}", fmt::join(transactions, " ")));
-    return payments::transact_as_admin(context.database, [&]() -> Outcome<Submission> {
-        TRY(const auto repeated, payments::find_repeated_request(context.database, id));
+        approvals::make_request_id(context, {.kind = REVERSAL_ACTION, .note = reason},
+                                   fmt::format("{}", fmt::join(transactions, " ")));
+    return approvals::transact_as_admin(context.database, [&]() -> Outcome<Submission> {
+        TRY(const auto repeated, approvals::find_repeated_request(context.database, id));
         if (repeated) {
             return *repeated;
         }
         TRY(const auto reversals, plan_reversals(context, transactions));
-        TRY(const payments::Action action, reversal_action(context, reversals, reason));
+        TRY(const approvals::Action action, reversal_action(context, reversals, reason));
         TRY(const auto clearance, std::ranges::all_of(reversals, &Reversal::lost)
-                                      ? Outcome<payments::Clearance>(payments::Clearance::free)
-                                      : payments::clear_supply_change(context, action.amount));
-        if (clearance == payments::Clearance::proposal) {
-            return payments::store_proposal(context, id, action);
+                                      ? Outcome<approvals::Clearance>(approvals::Clearance::free)
+                                      : approvals::clear_supply_change(context, action.amount));
+        if (clearance == approvals::Clearance::proposal) {
+            return approvals::store_proposal(context, id, action);
         }
         return create_reversals(
             context, reversals,
             {.action = action,
              .request_id = id,
-             .counts_against_limit = clearance == payments::Clearance::counted});
+             .counts_against_limit = clearance == approvals::Clearance::counted});
     });
 }
 
-Outcome<Submission> approve_reversal(const AdminContext& context, payments::AuditRecord record) {
+Outcome<Submission> approve_reversal(const AdminContext& context, approvals::AuditRecord record) {
     TRY(const auto reversals,
         plan_reversals(context, split_words(record.action.details["transactions"])));
     TRY(record.action, reversal_action(context, reversals, record.action.note));

@@ -3,7 +3,7 @@
 // reference is derived from the original payment, so the contract executes it at most once.
 #pragma once
 
-#include <wallet/payments/audit_log.hpp>
+#include <wallet/approvals/audit_log.hpp>
 #include <wallet/treasury/services.hpp>
 
 namespace otento::treasury {
@@ -40,7 +40,7 @@ struct Reversal {
                                                        const std::string& reason);
 /// Carries out a proposal of reverse_transactions().
 [[nodiscard]] Outcome<Submission> approve_reversal(const AdminContext& context,
-                                                   payments::AuditRecord record);
+                                                   approvals::AuditRecord record);
 
 /// Copies the states of the reversals' payments to the table `reversals`, and records
 /// PAYMENT_REVERSED for those that are confirmed. Makes one query if nothing has changed.

@@ -1,7 +1,7 @@
 #include <wallet/treasury/schedule.hpp>
 
-#include <wallet/payments/admin_operations.hpp>
-#include <wallet/payments/company.hpp>
+#include <wallet/approvals/admin_operations.hpp>
+#include <wallet/users/company.hpp>
 
 #include <fmt/format.h>
 
@@ -33,7 +33,7 @@ constexpr std::string_view SELECT_BUDGET = R"(
 }  // namespace
 
 cctz::time_zone Schedule::zone() const {
-    return payments::Company{.time_zone = time_zone}.zone();
+    return users::Company{.time_zone = time_zone}.zone();
 }
 
 Period Schedule::next_period(uint64_t now_ms) const {

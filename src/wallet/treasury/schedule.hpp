@@ -47,7 +47,7 @@ inline constexpr std::string_view SCHEDULE_COLUMNS =
 [[nodiscard]] Outcome<sql::Row> read_schedule_row(sql::Database& database, std::string_view others);
 [[nodiscard]] Schedule schedule_from_row(const sql::Row& row, uint64_t now_ms);
 [[nodiscard]] Outcome<Schedule> read_schedule(sql::Database& database, uint64_t now_ms);
-/// Stores the schedule. The caller must have read it under payments::lock_admin_operations().
+/// Stores the schedule. The caller must have read it under approvals::lock_admin_operations().
 [[nodiscard]] Outcome<void> write_schedule(sql::Database& database, const Schedule& schedule);
 
 /// Makes the allowance job check every enabled user.

@@ -1,7 +1,7 @@
 #include <wallet/treasury/schedule_changes.hpp>
 
+#include <wallet/approvals/approvals.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/approvals.hpp>
 #include <wallet/treasury/raises.hpp>
 
 #include <fmt/format.h>
@@ -11,7 +11,7 @@
 namespace otento::treasury {
 namespace {
 
-using payments::Action;
+using approvals::Action;
 
 constexpr std::string_view UPSERT_OVERRIDE = R"(
     INSERT INTO allowance_overrides(person, department, amount) VALUES ($1, $2, $3)
@@ -32,7 +32,7 @@ std::string detail_of(const Action& action, const std::string& name) {
 }
 
 Outcome<void> apply_schedule(sql::Database& database, Interval interval, const uint256& amount) {
-    const uint64_t now = payments::now_ms();
+    const uint64_t now = store::now_ms();
     TRY(Schedule schedule, read_schedule(database, now));
     const bool was_off = schedule.interval == Interval::off;
     schedule.set_interval(interval, now);
@@ -73,9 +73,9 @@ Outcome<Submission> submit_change(const AdminContext& context, Action action,
     for (const auto& [name, value] : action.details) {
         selection += fmt::format("{}={}\n", name, value);
     }
-    const std::string id = payments::make_request_id(context, action, selection);
-    return payments::transact_as_admin(context.database, [&]() -> Outcome<Submission> {
-        TRY(const auto repeated, payments::find_repeated_request(context.database, id));
+    const std::string id = approvals::make_request_id(context, action, selection);
+    return approvals::transact_as_admin(context.database, [&]() -> Outcome<Submission> {
+        TRY(const auto repeated, approvals::find_repeated_request(context.database, id));
         if (repeated) {
             return *repeated;
         }
@@ -86,8 +86,8 @@ Outcome<Submission> submit_change(const AdminContext& context, Action action,
                 context.database, id,
                 {.department = detail_of(action, "department"), .user_id = action.user_id}));
         }
-        TRY(const auto clearance, payments::clear_supply_change(context, action.amount));
-        if (clearance == payments::Clearance::proposal) {
+        TRY(const auto clearance, approvals::clear_supply_change(context, action.amount));
+        if (clearance == approvals::Clearance::proposal) {
             TRY(const auto rows,
                 context.database.run(SELECT_AFFECTED,
                                      {action.user_id, detail_of(action, "department")}));
@@ -95,14 +95,14 @@ Outcome<Submission> submit_change(const AdminContext& context, Action action,
             for (const sql::Row& row : rows) {
                 recipients.push_back(row.text());
             }
-            return payments::store_proposal(context, id, action, recipients);
+            return approvals::store_proposal(context, id, action, recipients);
         }
         TRY_VOID(apply_change(context, action));
         TRY_VOID(release_covered_raises(context.database, id));
-        TRY_VOID(payments::record_action(
+        TRY_VOID(approvals::record_action(
             context, {.action = action,
                       .request_id = id,
-                      .counts_against_limit = clearance == payments::Clearance::counted}));
+                      .counts_against_limit = clearance == approvals::Clearance::counted}));
         return Submission{};
     });
 }
@@ -121,7 +121,7 @@ Outcome<Message> describe_override(const AdminContext& context, const Override& 
                                    {.amount = amount, .department = change.department})
                              : msg::remove_department_allowance({.department = change.department});
     }
-    TRY(const std::string user, payments::user_label(context.database, change.user_id));
+    TRY(const std::string user, approvals::user_label(context.database, change.user_id));
     return change.amount ? msg::set_user_allowance({.amount = amount, .user = user})
                          : msg::remove_user_allowance({.user = user});
 }
@@ -129,15 +129,15 @@ Outcome<Message> describe_override(const AdminContext& context, const Override& 
 Outcome<uint256> complete_override(const AdminContext& context, const Override& change,
                                    Action& action) {
     sql::Database& database = context.database;
-    TRY(const Schedule schedule, read_schedule(database, payments::now_ms()));
+    TRY(const Schedule schedule, read_schedule(database, store::now_ms()));
     // While the schedule is off, one administrator can store any default, so it covers nothing.
     uint256 fallback = schedule.interval == Interval::off ? uint256{} : schedule.amount;
     if (change.user_id.empty()) {
         TRY(const auto rows, database.run(COUNT_DEPARTMENT, {change.department}));
         action.recipients = rows[0].natural();
     } else {
-        TRY(const auto user, payments::find_user(database, change.user_id));
-        if (!user || user->id == payments::TREASURY_ID || (!user->active && change.amount)) {
+        TRY(const auto user, users::find_user(database, change.user_id));
+        if (!user || user->id == users::TREASURY_ID || (!user->active && change.amount)) {
             return fail(USER_NOT_FOUND, msg::user_unavailable());
         }
         TRY(fallback, override_or(database, {.department = user->department}, fallback));
@@ -163,7 +163,7 @@ Message describe_schedule(Interval interval, const std::string& amount) {
 
 Outcome<uint256> complete_schedule(const AdminContext& context, Interval interval,
                                    const uint256& amount, Action& action) {
-    TRY(const Schedule before, read_schedule(context.database, payments::now_ms()));
+    TRY(const Schedule before, read_schedule(context.database, store::now_ms()));
     TRY(const Budget budget, read_budget(context.database, amount));
     action.recipients = budget.users;
     // Another interval can bring the next renewal forward.
@@ -178,16 +178,16 @@ Outcome<void> validate_override(const Override& change) {
     if (change.department.empty() == change.user_id.empty()) {
         return fail(INVALID_REQUEST, msg::override_needs_target());
     }
-    TRY_VOID(payments::check_summable(change.amount.value_or(uint256{})));
+    TRY_VOID(approvals::check_summable(change.amount.value_or(uint256{})));
     return {};
 }
 
 Outcome<ChangePreview> preview_of(const AdminContext& context, const Action& action,
                                   const uint256& total) {
-    TRY(const auto clearance, payments::clear_supply_change(context, action.amount));
+    TRY(const auto clearance, approvals::clear_supply_change(context, action.amount));
     return ChangePreview{.users = action.recipients,
                          .total = total,
-                         .needs_approval = clearance == payments::Clearance::proposal};
+                         .needs_approval = clearance == approvals::Clearance::proposal};
 }
 
 /// Returns what a proposed change would count against the approval limit now.
@@ -208,7 +208,7 @@ Outcome<uint256> current_total(const AdminContext& context, const Action& propos
 
 Outcome<Submission> change_schedule(const AdminContext& context, Interval interval,
                                     const uint256& amount) {
-    TRY_VOID(payments::check_summable(amount));
+    TRY_VOID(approvals::check_summable(amount));
     const auto complete = [&](Action& out) {
         return complete_schedule(context, interval, amount, out);
     };
@@ -236,7 +236,7 @@ Outcome<Submission> change_override(const AdminContext& context, const Override&
 
 Outcome<ChangePreview> preview_schedule(const AdminContext& context, Interval interval,
                                         const uint256& amount) {
-    TRY_VOID(payments::check_summable(amount));
+    TRY_VOID(approvals::check_summable(amount));
     Action action;
     TRY(const uint256 total, complete_schedule(context, interval, amount, action));
     return preview_of(context, action, total);
@@ -250,13 +250,13 @@ Outcome<ChangePreview> preview_override(const AdminContext& context, const Overr
 }
 
 Outcome<Submission> approve_schedule_change(const AdminContext& context,
-                                            const payments::AuditRecord& record) {
+                                            const approvals::AuditRecord& record) {
     TRY_VOID(lock_users_for_raises(context.database));
     TRY(const uint256 total, current_total(context, record.action));
-    TRY_VOID(payments::check_covered(record.action.amount, total));
+    TRY_VOID(approvals::check_covered(record.action.amount, total));
     TRY_VOID(apply_change(context, record.action));
     TRY_VOID(release_covered_raises(context.database, record.request_id));
-    TRY_VOID(payments::record_action(context, record));
+    TRY_VOID(approvals::record_action(context, record));
     return Submission{};
 }
 

@@ -2,7 +2,7 @@
 // allowances counts against the approval limit with their sum for one period.
 #pragma once
 
-#include <wallet/payments/proposals.hpp>
+#include <wallet/approvals/proposals.hpp>
 #include <wallet/treasury/schedule.hpp>
 
 namespace otento::treasury {
@@ -32,6 +32,6 @@ struct ChangePreview {
 
 /// Carries out a proposal of one of these changes.
 [[nodiscard]] Outcome<Submission> approve_schedule_change(const AdminContext& context,
-                                                          const payments::AuditRecord& record);
+                                                          const approvals::AuditRecord& record);
 
 }  // namespace otento::treasury

@@ -1,12 +1,12 @@
 #include <wallet/treasury/schedule.hpp>
 
-#include <wallet/payments/company.hpp>
-#include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/approvals/testing/admin_fixture.hpp>
 #include <wallet/treasury/error_codes.hpp>
 #include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/renewal.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
+#include <wallet/users/company.hpp>
 
 namespace otento::treasury {
 namespace {
@@ -14,7 +14,7 @@ namespace {
 constexpr uint64_t ONE_HOUR_MS = 3'600'000;
 
 cctz::time_zone zone_named(const std::string& name) {
-    return payments::Company{.time_zone = name}.zone();
+    return users::Company{.time_zone = name}.zone();
 }
 
 TEST(Calendar, weeks_begin_on_monday_and_months_on_the_first) {
@@ -34,7 +34,7 @@ TEST(Calendar, a_day_without_midnight_begins_when_the_clocks_change) {
     EXPECT_EQ(day_at(begin_ms - 1, zone), 20230930);
 }
 
-class ScheduleTest : public payments::AdminFixture {
+class ScheduleTest : public approvals::AdminFixture {
   protected:
     /// Runs the allowance job at this time until it rests, and confirms its payments.
     void run_at(uint64_t now_ms) {
@@ -46,14 +46,14 @@ class ScheduleTest : public payments::AdminFixture {
         }
     }
     void set_zone(const std::string& name) {
-        ASSERT_TRUE(payments::write_company(*database, {.time_zone = name}));
+        ASSERT_TRUE(users::write_company(*database, {.time_zone = name}));
     }
     int64_t count(const std::string& rows) {
         return database->run("SELECT count(*) FROM " + rows)->front().number();
     }
     int64_t periods() { return count("payments WHERE kind = 'period' AND state = 'done'"); }
     uint256 used_by(const User& admin) {
-        return payments::read_limit_usage(*database, admin.id, payments::now_ms())->used;
+        return approvals::read_limit_usage(*database, admin.id, store::now_ms())->used;
     }
 
     const uint64_t tokyo_march_ms = midnight_ms(20990301, zone_named("Asia/Tokyo"));
@@ -86,7 +86,7 @@ TEST_F(ScheduleTest, turning_it_off_and_on_ends_a_period_of_a_clock_that_was_far
     run_at(tokyo_march_ms);
     ASSERT_TRUE(change_schedule(as(aoi), Interval::off, uint256(10)));
     ASSERT_TRUE(change_schedule(as(aoi), Interval::weekly, uint256(10)));
-    run_at(payments::now_ms() + 24 * ONE_HOUR_MS * 8);
+    run_at(store::now_ms() + 24 * ONE_HOUR_MS * 8);
     EXPECT_EQ(periods(), 2);
 }
 
@@ -113,13 +113,13 @@ TEST_F(ScheduleTest, a_failed_renewal_and_a_failed_grant_are_reported_and_repeat
 TEST_F(ScheduleTest, a_queued_grant_does_not_replace_a_manual_allowance) {
     ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
     ASSERT_TRUE(advance_allowances({*database, signer, coin, tokyo_march_ms}));
-    ASSERT_TRUE(payments::grant_allowances(as(aoi, "manual"), {{jo.id}}, "50"));
+    ASSERT_TRUE(approvals::grant_allowances(as(aoi, "manual"), {{jo.id}}, "50"));
     run_at(tokyo_march_ms);
     EXPECT_EQ(count("allowance_grants"), 4);
 }
 
 TEST_F(ScheduleTest, only_a_change_that_raises_allowances_counts_against_the_limit) {
-    ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(100)));
+    ASSERT_TRUE(approvals::set_approval_limit(as(aoi), uint256(100)));
     ASSERT_TRUE(change_override(as(aoi), {.user_id = jo.id, .amount = uint256(2)}));
     ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
     EXPECT_EQ(used_by(aoi), uint256(2 + 42));
@@ -133,7 +133,7 @@ TEST_F(ScheduleTest, only_a_change_that_raises_allowances_counts_against_the_lim
 }
 
 TEST_F(ScheduleTest, a_default_that_is_turned_off_covers_no_override) {
-    ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(100)));
+    ASSERT_TRUE(approvals::set_approval_limit(as(aoi), uint256(100)));
     ASSERT_TRUE(change_schedule(as(aoi), Interval::off, uint256(1'000)));
     EXPECT_NE(
         change_override(as(aoi), {.department = "Empty", .amount = uint256(999)})->proposal_id, "");
@@ -145,32 +145,33 @@ class RaiseTest : public ScheduleTest {
   protected:
     void SetUp() override {
         ScheduleTest::SetUp();
-        ASSERT_TRUE(payments::set_approval_limit(as(aoi), uint256(100)));
+        ASSERT_TRUE(approvals::set_approval_limit(as(aoi), uint256(100)));
         ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(4)));
         ASSERT_TRUE(change_override(as(aoi), {.department = "X", .amount = uint256(20)}));
-        run_at(payments::now_ms());
+        run_at(store::now_ms());
     }
     void move(const std::string& condition, const std::string& department) {
         ASSERT_TRUE(
             database->run("UPDATE people SET department = $1 WHERE id <> 'office' AND " + condition,
                           {department}));
     }
-    void renew(uint64_t months) { run_at(payments::now_ms() + months * 31 * 24 * ONE_HOUR_MS); }
+    void renew(uint64_t months) { run_at(store::now_ms() + months * 31 * 24 * ONE_HOUR_MS); }
     int64_t users_with(const std::string& amount) {
         return count("allowance_grants WHERE amount = '" + amount +
                      "' AND first_day = (SELECT first_day FROM allowance_schedule)");
     }
     Outcome<Submission> approve(const User& admin) {
         const AdminContext context = as(admin);
-        return payments::approve_proposal(context, payments::list_proposals(*database)->at(0).id,
-                                          [&](const payments::AuditRecord& record) {
-                                              return record.action.kind == RAISE_ACTION
-                                                         ? approve_raises(context, record)
-                                                         : approve_schedule_change(context, record);
-                                          });
+        return approvals::approve_proposal(context, approvals::list_proposals(*database)->at(0).id,
+                                           [&](const approvals::AuditRecord& record) {
+                                               return record.action.kind == RAISE_ACTION
+                                                          ? approve_raises(context, record)
+                                                          : approve_schedule_change(context,
+                                                                                    record);
+                                           });
     }
     void lower_limit(uint64_t limit) {
-        ASSERT_TRUE(payments::set_approval_limit(as(aoi, "lower"), uint256(limit)));
+        ASSERT_TRUE(approvals::set_approval_limit(as(aoi, "lower"), uint256(limit)));
     }
 };
 

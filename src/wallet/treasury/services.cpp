@@ -1,15 +1,15 @@
 #include <wallet/treasury/services.hpp>
 
 #include <common/base/hex.hpp>
+#include <wallet/approvals/admin_operations.hpp>
 #include <wallet/money/amount.hpp>
-#include <wallet/payments/admin_operations.hpp>
 
 #include <algorithm>
 
 namespace otento::treasury {
 
 AdminContext Services::as_wallet() const {
-    static const User WALLET{.id = payments::TREASURY_ID, .role = payments::Role::admin};
+    static const User WALLET{.id = users::TREASURY_ID, .role = users::Role::admin};
     return {.database = database, .signer = signer, .coin = coin, .admin = WALLET};
 }
 

@@ -1,21 +1,21 @@
 // What the module's rules work with.
 #pragma once
 
-#include <wallet/payments/admin_context.hpp>
+#include <wallet/approvals/admin_context.hpp>
 
 namespace otento::treasury {
 
-using payments::AdminContext;
+using approvals::AdminContext;
+using approvals::Submission;
 using payments::read_available;
-using payments::Submission;
-using payments::User;
 using payments::with_symbol;
+using users::User;
 
 /// What one run of a background job works with. The objects must outlive it.
 struct Services {
     sql::Database& database;
     custody::Signer& signer;
-    const payments::Coin& coin;
+    const store::Coin& coin;
     uint64_t now_ms = 0;
 
     /// Returns the context for an operation that the wallet performs by itself. The audit log

@@ -3,12 +3,13 @@
 #include <common/base/hex.hpp>
 #include <common/jwt/sign.hpp>
 #include <common/text/text_file.hpp>
+#include <wallet/accounts/logins.hpp>
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/local_signer.hpp>
 #include <wallet/custody/master_key.hpp>
-#include <wallet/payments/payroll_key.hpp>
-#include <wallet/payments/schema.hpp>
 #include <wallet/payments/worker.hpp>
+#include <wallet/payroll/payroll_key.hpp>
+#include <wallet/store/schema.hpp>
 
 #include <fmt/core.h>
 
@@ -23,13 +24,13 @@ constexpr uint32_t RECEIPT_POLL_MS = 50;
 constexpr int POLLS_PER_SECOND = 1'000 / RECEIPT_POLL_MS;
 
 /// The fictional users of demo mode. Each name is also stored as that user's subject.
-constexpr std::pair<const char*, payments::Role> DEMO_USERS[] = {
-    {"Aoi (office)", payments::Role::admin}, {"Botan (audit)", payments::Role::auditor},
-    {"Chidori", payments::Role::user},       {"Daichi", payments::Role::user},
-    {"Emi", payments::Role::user},           {"Fuyu", payments::Role::user},
-    {"Genki", payments::Role::user},         {"Hikari", payments::Role::user},
-    {"Izumi", payments::Role::user},         {"Juri", payments::Role::user},
-    {"Kaze", payments::Role::user},          {"Lila", payments::Role::user},
+constexpr std::pair<const char*, users::Role> DEMO_USERS[] = {
+    {"Aoi (office)", users::Role::admin}, {"Botan (audit)", users::Role::auditor},
+    {"Chidori", users::Role::user},       {"Daichi", users::Role::user},
+    {"Emi", users::Role::user},           {"Fuyu", users::Role::user},
+    {"Genki", users::Role::user},         {"Hikari", users::Role::user},
+    {"Izumi", users::Role::user},         {"Juri", users::Role::user},
+    {"Kaze", users::Role::user},          {"Lila", users::Role::user},
 };
 
 /// Deploys the coin contract from the treasury account and records it in the database.
@@ -48,15 +49,14 @@ class CoinDeployer {
         // Of several instances that initialize one database, only the first master key may be used.
         const std::string own = to_hex(jwt::hmac_sha256(master_, bytes_of("master key check")));
         TRY(const std::string first,
-            with_message(payments::init_metadata(database_, payments::FIRST_MASTER_KEY_KEY, own)));
+            with_message(store::init_metadata(database_, store::FIRST_MASTER_KEY_KEY, own)));
         if (first != own) {
-            return Err(payments::master_key_mismatch().text.english());
+            return Err(users::master_key_mismatch().text.english());
         }
-        TRY_VOID(with_message(payments::register_user(database_, signer_,
-                                                      {.issuer = payments::TREASURY_ID,
-                                                       .subject = payments::TREASURY_ID,
-                                                       .name = "Office"})));
-        payments::Coin coin{
+        TRY_VOID(with_message(accounts::register_user(
+            database_, signer_,
+            {.issuer = users::TREASURY_ID, .subject = users::TREASURY_ID, .name = "Office"})));
+        store::Coin coin{
             .name = options_.name, .symbol = options_.symbol, .decimals = options_.decimals};
         TRY(coin.chain_id, with_message(with_code(CHAIN_UNAVAILABLE, node_.chain_id())));
         TRY(const std::string raw, signed_deployment(coin));
@@ -76,29 +76,27 @@ class CoinDeployer {
                                      .treasury_key = options_.treasury_key,
                                      .decimals = coin.decimals},
                                     clock_);
-        TRY_VOID(with_message(payments::create_payroll_account(database_, signer)));
-        TRY_VOID(with_message(payments::write_coin(database_, coin)));
+        TRY_VOID(with_message(payroll::create_payroll_account(database_, signer)));
+        TRY_VOID(with_message(store::write_coin(database_, coin)));
         environment_.print(fmt::format("deployed {} ({}): contract {}, chain ID {}, block {}",
                                        coin.name, coin.symbol, to_hex0x(coin.contract),
                                        coin.chain_id, coin.first_block));
-        TRY(coin, with_message(payments::read_coin(database_)));
+        TRY(coin, with_message(store::read_coin(database_)));
         return options_.demo ? create_demo_users(signer, coin) : Status{};
     }
 
   private:
     /// Returns the signed deployment transaction. It is signed once and stored, so that a restart
     /// or another instance sends the same bytes.
-    Result<std::string, std::string> signed_deployment(const payments::Coin& coin) {
-        TRY(std::string raw,
-            with_message(payments::read_metadata(database_, payments::DEPLOYMENT_KEY)));
+    Result<std::string, std::string> signed_deployment(const store::Coin& coin) {
+        TRY(std::string raw, with_message(store::read_metadata(database_, store::DEPLOYMENT_KEY)));
         if (!raw.empty()) {
             return raw;
         }
         return with_message(sql::transact(database_, [&]() -> Outcome<std::string> {
             // A second instance waits for this row lock and then finds the first one's transaction.
-            TRY(const std::string stored_key, payments::reserve_deployment_nonce(database_));
-            TRY(std::string signed_already,
-                payments::read_metadata(database_, payments::DEPLOYMENT_KEY));
+            TRY(const std::string stored_key, users::reserve_deployment_nonce(database_));
+            TRY(std::string signed_already, store::read_metadata(database_, store::DEPLOYMENT_KEY));
             if (!signed_already.empty()) {
                 return signed_already;
             }
@@ -107,12 +105,12 @@ class CoinDeployer {
             transaction.gas_limit = DEPLOYMENT_GAS;
             transaction.data = coin::creation_code(coin.name, coin.symbol, coin.decimals);
             const auto encoded =
-                signer_.sign_unchecked(payments::TREASURY_ID, stored_key, std::move(transaction));
+                signer_.sign_unchecked(users::TREASURY_ID, stored_key, std::move(transaction));
             if (!encoded) {
                 return fail(SIGNER_UNAVAILABLE, encoded.error());
             }
             std::string signed_bytes = to_hex0x(*encoded);
-            TRY_VOID(payments::write_metadata(database_, payments::DEPLOYMENT_KEY, signed_bytes));
+            TRY_VOID(store::write_metadata(database_, store::DEPLOYMENT_KEY, signed_bytes));
             return signed_bytes;
         }));
     }
@@ -141,16 +139,16 @@ class CoinDeployer {
     }
 
     /// Creates the demo users, gives each 1000 coins and an allowance, and waits for the payments.
-    Status create_demo_users(custody::Signer& signer, const payments::Coin& coin) {
+    Status create_demo_users(custody::Signer& signer, const store::Coin& coin) {
         std::vector<std::string> ids;
-        payments::User admin;
+        users::User admin;
         for (const auto& [name, role] : DEMO_USERS) {
-            TRY(const payments::User user,
-                with_message(payments::register_user(
+            TRY(const users::User user,
+                with_message(accounts::register_user(
                     database_, signer,
                     {.issuer = "demo", .subject = name, .name = name, .role = role})));
             ids.push_back(user.id);
-            admin = role == payments::Role::admin ? user : admin;
+            admin = role == users::Role::admin ? user : admin;
         }
         uint256 amount(1'000);
         for (unsigned i = 0; i < coin.decimals; ++i) {
@@ -196,11 +194,10 @@ Status prepare_master_key(const InitOptions& options, sql::Database& database) {
     if (text::file_exists(path)) {
         return {};
     }
-    TRY(std::string line,
-        with_message(payments::read_metadata(database, payments::WRAPPED_MASTER_KEY)));
+    TRY(std::string line, with_message(store::read_metadata(database, store::WRAPPED_MASTER_KEY)));
     if (line.empty()) {
-        if (with_message(payments::read_metadata(database, payments::DEPLOYMENT_KEY))
-                .value_or("") != "") {
+        if (with_message(store::read_metadata(database, store::DEPLOYMENT_KEY)).value_or("") !=
+            "") {
             return Err(
                 fmt::format("the master key file {} is missing, and the account keys cannot be "
                             "decrypted without it; restore it from a backup",
@@ -208,8 +205,8 @@ Status prepare_master_key(const InitOptions& options, sql::Database& database) {
         }
         TRY(line, custody::make_master_key(options.wrapping_key));
         if (!options.wrapping_key.empty()) {
-            TRY(line, with_message(
-                          payments::init_metadata(database, payments::WRAPPED_MASTER_KEY, line)));
+            TRY(line,
+                with_message(store::init_metadata(database, store::WRAPPED_MASTER_KEY, line)));
         }
     }
     const auto written = text::write_text_file(path, line + "\n", true);
@@ -227,8 +224,8 @@ Status init_wallet(const InitOptions& options, const Environment& environment) {
     }
 
     TRY(const auto database, sql::open_database(options.storage.database_location()));
-    TRY_VOID(with_message(payments::prepare_tables(*database)));
-    const auto coin = payments::read_coin(*database);
+    TRY_VOID(with_message(users::prepare_tables(*database)));
+    const auto coin = store::read_coin(*database);
     if (coin && !options.allow_existing) {
         return Err(
             fmt::format("the wallet in {} is already initialized: its coin {} is deployed at "

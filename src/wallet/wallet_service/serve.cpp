@@ -12,11 +12,11 @@
 #include <wallet/history/feature.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/notify/feature.hpp>
-#include <wallet/payments/schema.hpp>
 #include <wallet/payroll/feature.hpp>
 #include <wallet/shop/feature.hpp>
 #include <wallet/social/feature.hpp>
 #include <wallet/sql/postgres.hpp>
+#include <wallet/store/schema.hpp>
 #include <wallet/treasury/feature.hpp>
 #include <wallet/wallet_service/signer_process.hpp>
 
@@ -99,9 +99,9 @@ Result<custody::PolicyOptions, std::string> add_limits(const DailyLimits& limits
 /// the forked signer does not inherit the connection.
 Result<custody::PolicyOptions, std::string> load_policy(const ServeOptions& options) {
     TRY(const auto database, sql::open_database(options.storage.database_location()));
-    TRY_VOID(with_message(payments::prepare_tables(*database)));
-    TRY(const payments::Coin coin, with_message(payments::read_coin(*database)));
-    TRY(const std::string key, with_message(payments::read_treasury_key(*database)));
+    TRY_VOID(with_message(users::prepare_tables(*database)));
+    TRY(const store::Coin coin, with_message(store::read_coin(*database)));
+    TRY(const std::string key, with_message(users::read_treasury_key(*database)));
     return add_limits(options.limits, {.contract = coin.contract,
                                        .chain_id = coin.chain_id,
                                        .treasury_key = custody::is_device_key(key) ? key : "",

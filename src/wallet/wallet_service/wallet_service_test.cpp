@@ -1,9 +1,9 @@
 // Runs the subcommands against a temporary directory, without a blockchain node.
 #include <common/text/text_file.hpp>
 #include <wallet/custody/signer_socket.hpp>
-#include <wallet/payments/metadata.hpp>
-#include <wallet/payments/schema.hpp>
-#include <wallet/payments/users.hpp>
+#include <wallet/store/metadata.hpp>
+#include <wallet/store/schema.hpp>
+#include <wallet/users/users.hpp>
 #include <wallet/wallet_service/init.hpp>
 #include <wallet/wallet_service/serve.hpp>
 #include <wallet/wallet_service/signer_process.hpp>
@@ -34,7 +34,7 @@ class WalletServiceTest : public ::testing::Test {
     /// Creates the keys and records a coin as if it had been deployed.
     void create_wallet() {
         create_keys();
-        ASSERT_TRUE(payments::write_coin(*database(), {.name = "Sun", .chain_id = 1337}));
+        ASSERT_TRUE(store::write_coin(*database(), {.name = "Sun", .chain_id = 1337}));
     }
     std::unique_ptr<sql::Database> database() {
         return *sql::open_database(storage.database_location());
@@ -50,10 +50,10 @@ class WalletServiceTest : public ::testing::Test {
 TEST_F(WalletServiceTest, init_keeps_its_keys_when_it_is_resumed) {
     create_keys();
     const std::string master = *text::read_first_line(storage.master_key_path());
-    const std::string treasury = *payments::read_treasury_key(*database());
+    const std::string treasury = *users::read_treasury_key(*database());
     create_keys();
     EXPECT_EQ(*text::read_first_line(storage.master_key_path()), master);
-    EXPECT_EQ(*payments::read_treasury_key(*database()), treasury);
+    EXPECT_EQ(*users::read_treasury_key(*database()), treasury);
 }
 
 TEST_F(WalletServiceTest, init_accepts_an_existing_coin_only_if_allowed) {
@@ -65,7 +65,7 @@ TEST_F(WalletServiceTest, init_accepts_an_existing_coin_only_if_allowed) {
 
 TEST_F(WalletServiceTest, init_never_replaces_a_lost_master_key) {
     create_keys();
-    ASSERT_TRUE(payments::write_metadata(*database(), payments::DEPLOYMENT_KEY, "0x01"));
+    ASSERT_TRUE(store::write_metadata(*database(), store::DEPLOYMENT_KEY, "0x01"));
     std::filesystem::remove(storage.master_key_path());
     EXPECT_THAT(init_wallet({.storage = storage}, environment).error(),
                 HasSubstr("restore it from a backup"));

@@ -7,24 +7,27 @@
 #include <wallet/coin/coin.hpp>
 #include <wallet/custody/local_signer.hpp>
 #include <wallet/payments/index_store.hpp>
-#include <wallet/payments/testing/new_user.hpp>
 #include <wallet/payments/testing/pending_payments.hpp>
+#include <wallet/users/testing/new_user.hpp>
 
 namespace otento::payments {
+
+using users::Role;
+using users::TREASURY_ID;
 
 class EngineTest : public ::testing::Test {
   protected:
     EngineTest() {
-        EXPECT_TRUE(prepare_tables(*database));
+        EXPECT_TRUE(users::prepare_tables(*database));
         EXPECT_TRUE(rebuild_balances(*database, coin));
-        add_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID});
+        users::add_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID});
         ann = user("Ann");
         ben = user("Ben");
         admin = user("Aoi", Role::admin);
     }
     User user(const std::string& name, Role role = Role::user) {
-        return add_user(*database, signer,
-                        {.issuer = "demo", .subject = name, .name = name, .role = role});
+        return users::add_user(*database, signer,
+                               {.issuer = "demo", .subject = name, .name = name, .role = role});
     }
     PaymentRequest to_ben(uint64_t amount, const std::string& key,
                           Kind kind = Kind::transfer) const {

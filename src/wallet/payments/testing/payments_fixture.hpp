@@ -3,12 +3,15 @@
 
 #include <gtest/gtest.h>
 #include <wallet/custody/local_signer.hpp>
-#include <wallet/payments/testing/new_user.hpp>
 #include <wallet/payments/testing/pending_payments.hpp>
+#include <wallet/users/testing/new_user.hpp>
 
 #include <filesystem>
 
 namespace otento::payments {
+
+using users::Role;
+using users::TREASURY_ID;
 
 class PaymentsTest : public ::testing::Test {
   protected:
@@ -16,20 +19,20 @@ class PaymentsTest : public ::testing::Test {
         std::string pattern = std::filesystem::temp_directory_path() / "otento-payments-XXXXXX";
         folder = mkdtemp(pattern.data());
         database = *sql::open_database(folder + "/wallet.db");
-        EXPECT_TRUE(prepare_tables(*database));
+        EXPECT_TRUE(users::prepare_tables(*database));
         coin.contract.bytes.fill(0xc0);
-        EXPECT_TRUE(write_coin(*database, coin));
+        EXPECT_TRUE(store::write_coin(*database, coin));
         hanako = user("Hanako");
         taro = user("Taro");
-        add_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID});
+        users::add_user(*database, signer, {.issuer = TREASURY_ID, .subject = TREASURY_ID});
     }
     ~PaymentsTest() override {
         database.reset();
         std::filesystem::remove_all(folder);
     }
     User user(const std::string& name, Role role = Role::user) {
-        return add_user(*database, signer,
-                        {.issuer = "demo", .subject = name, .name = name, .role = role});
+        return users::add_user(*database, signer,
+                               {.issuer = "demo", .subject = name, .name = name, .role = role});
     }
     Outcome<Payment> pay(const User& from, const User& to, uint64_t amount,
                          const std::string& idempotency_key, uint64_t balance = 1'000) {

@@ -3,7 +3,7 @@
 
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
-#include <wallet/payments/testing/admin_fixture.hpp>
+#include <wallet/approvals/testing/admin_fixture.hpp>
 #include <wallet/social/giving.hpp>
 #include <wallet/social/post_index.hpp>
 #include <wallet/social/posts.hpp>
@@ -13,7 +13,7 @@
 
 namespace otento::social {
 
-class SocialFixture : public payments::AdminFixture {
+class SocialFixture : public approvals::AdminFixture {
   protected:
     /// 2027-01-15T00:00:00Z.
     static constexpr int64_t JANUARY_MS = 1'799'971'200'000;
@@ -107,7 +107,7 @@ class SocialFixture : public payments::AdminFixture {
     /// Creates and confirms a post with the amount 5, and returns its ID.
     std::string thank(const User& from, const std::vector<std::string>& to) {
         const auto gift =
-            create_post(giver(from, payments::new_id()),
+            create_post(giver(from, store::new_id()),
                         {.recipients = to, .amount = 5, .value = "help", .message = "Thanks"});
         EXPECT_TRUE(gift);
         confirm();
