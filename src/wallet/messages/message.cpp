@@ -83,6 +83,19 @@ Pattern::Pattern(std::string_view text) {
     literals.push_back(text);
 }
 
+Message::Message() = default;
+Message::Message(std::string text) : text_(std::move(text)) {}
+Message::Message(const Message& other) = default;
+Message::Message(Message&& other) noexcept = default;
+Message::~Message() = default;
+
+Message& Message::operator=(Message other) noexcept {
+    kind_ = other.kind_;
+    text_ = std::move(other.text_);
+    arguments_ = std::move(other.arguments_);
+    return *this;
+}
+
 Message::Message(std::string id, std::vector<Argument> arguments)
     : kind_(Kind::catalog), text_(std::move(id)), arguments_(std::move(arguments)) {}
 

@@ -19,12 +19,17 @@ class Message {
   public:
     struct Argument;
 
-    Message() = default;
-    Message(std::string text) : text_(std::move(text)) {}
-    Message(std::string_view text) : text_(text) {}
-    Message(const char* text) : text_(text) {}
-    Message(std::integral auto number) : text_(std::to_string(number)) {}
+    // These are defined in message.cpp, because Argument is incomplete here.
+    Message();
+    Message(std::string text);
+    Message(std::string_view text) : Message(std::string(text)) {}
+    Message(const char* text) : Message(std::string(text)) {}
+    Message(std::integral auto number) : Message(std::to_string(number)) {}
     Message(std::string id, std::vector<Argument> arguments);
+    Message(const Message& other);
+    Message(Message&& other) noexcept;
+    Message& operator=(Message other) noexcept;
+    ~Message();
 
     [[nodiscard]] bool empty() const noexcept { return text_.empty(); }
     /// Returns the text in a language, or in English if that language's catalog lacks it.
