@@ -149,7 +149,7 @@ await suite('rewards and payment requests', async () => {
         assert.deepEqual(await emi.post('/api/requests', { amount: '2', note: 'Cake', payer: fuyu.id }, 'cake'), owed);
         await assert.rejects(show(admin, owed), { status: 404 });
         assert.equal((await pay(daichi, owed)).status, 404);
-        assert.deepEqual((await fuyu.get('/api/requests?role=payer&limit=1')).items, [owed]);
+        assert.deepEqual((await fuyu.get('/api/requests?role=payer&limit=1')).items, [await show(fuyu, owed)]);
         assert.deepEqual(await wallet.sql(`SELECT type, person FROM events WHERE subject = '${owed.id}'`),
             [['payment.requested', fuyu.id]]);
         assert.equal((await fuyu.post('/api/requests/cancel', { id: owed.id })).status, 'canceled');

@@ -6,6 +6,7 @@ add_test(NAME lint.tree COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/tree
 add_test(NAME lint.references COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/references.mjs ${CMAKE_SOURCE_DIR})
 add_test(NAME lint.settings COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/settings.mjs)
 add_test(NAME lint.translations COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/translations.mjs)
+add_test(NAME lint.tables COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/tables.mjs)
 add_test(NAME lint.types COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/types.mjs)
 add_test(NAME lint.web_format COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/web-format.mjs)
 add_test(NAME lint.languages COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}/languages.mjs)

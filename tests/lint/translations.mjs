@@ -1,35 +1,44 @@
-// Checks that every error in the wallet's source has a Japanese translation, and that each translation uses exactly the
-// arguments of its message.
+// Checks the wallet's catalogs: each language has every message, each message is used, and no error is a literal text.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 const WALLET = resolve(import.meta.dirname, '../../src/wallet');
-const LITERAL = /"((?:\\.|[^"\\\n])*)"/g;
+const CATALOGS = join(WALLET, 'messages/catalogs');
 /** Matches an error code that is followed by a literal message or format string. */
-const ERROR = /[({]\s*(?:\w+::)?[A-Z]+(?:_[A-Z]+)+,\s*(?:fmt::format\(\s*)?((?:"(?:\\.|[^"\\\n])*"\s*)+)(\+?)/g;
+const LITERAL_ERROR = /\b(?:fail|Error)\(\s*[A-Z_]+,\s*(?:fmt::format\(\s*)?"/;
+
+/** Returns a catalog's texts by ID. @param {string} name */
+function read(name) {
+    /** @type {Record<string, Record<string, string>>} */
+    const sections = JSON.parse(readFileSync(join(CATALOGS, name), 'utf8'));
+    return new Map(Object.values(sections).flatMap((texts) => Object.entries(texts)));
+}
+/** @param {string} text */
+const argumentsOf = (text) => [...new Set([...text.matchAll(/\{(\w+)\*?\}/g)].map((match) => match[1]))].sort().join();
 
 /** @type {string[]} */
 const findings = [];
-const catalog = readFileSync(join(WALLET, 'translation/ja.po'), 'utf8');
-const messages = new Set();
-for (const [, english, japanese] of catalog.matchAll(/^msgid "(.+)"\nmsgstr "(.*)"$/gm)) {
-    const used = [...japanese.matchAll(/\{(\d)\*?\}/g)].map((field) => Number(field[1])).sort();
-    const expected = english.split('{}').slice(1).map((_, index) => index);
-    if (used.join() !== expected.join()) findings.push(`ja.po: the translation of "${english}" must use each argument once`);
-    if (messages.has(english)) findings.push(`ja.po: "${english}" has two entries`);
-    messages.add(english);
-}
-
-let errors = 0;
-for (const path of readdirSync(WALLET, { recursive: true, encoding: 'utf8' })) {
-    // The subcommands write to operators, and SCIM responds to identity providers.
-    if (!path.endsWith('.cpp') || /_test\.cpp$|^wallet_service|^custody|scim/.test(path)) continue;
-    for (const [, literals, plus] of readFileSync(join(WALLET, path), 'utf8').matchAll(ERROR)) {
-        const message = [...literals.matchAll(LITERAL)].map((part) => part[1]).join('') + (plus ? '{}' : '');
-        if (!/[a-z]+ [a-z]/.test(message) || /\b(SELECT|FROM|WHERE|AND)\b|\$\d/.test(message)) continue;
-        errors++;
-        if (!messages.has(message)) findings.push(`${path}: add a translation to translation/ja.po for "${message}"`);
+const english = read('en.json');
+for (const name of readdirSync(CATALOGS)) {
+    const texts = read(name);
+    for (const id of new Set([...english.keys(), ...texts.keys()])) {
+        const [text, original] = [texts.get(id), english.get(id)];
+        if (text === undefined || original === undefined) findings.push(`${name}: ${id} must be in every catalog`);
+        else if (argumentsOf(text) !== argumentsOf(original) && id !== 'day_format') findings.push(`${name}: ${id} must have the English text's arguments`);
+        else if (id.endsWith('_headings') && text.split(',').length !== original.split(',').length) findings.push(`${name}: ${id} has another number of columns`);
     }
 }
-console.log(findings.length ? findings.join('\n') : `${errors} errors have translations, among ${messages.size} entries`);
-if (findings.length || errors === 0) process.exitCode = 1;
+
+const used = new Set();
+const labels = [];
+for (const path of readdirSync(WALLET, { recursive: true, encoding: 'utf8' }).filter((name) => /(?<!_test)\.[ch]pp$/.test(name))) {
+    const source = readFileSync(join(WALLET, path), 'utf8');
+    for (const [, id] of source.matchAll(/\bmsg::(\w+)/g)) used.add(id);
+    for (const [, prefix] of source.matchAll(/\blabel\(\s*"(\w+)"/g)) labels.push(`${prefix}_`);
+    if (LITERAL_ERROR.test(source)) findings.push(`${path}: an error needs a message from the catalogs, not a literal text`);
+}
+for (const id of english.keys()) {
+    if (!used.has(id) && !labels.some((prefix) => id.startsWith(prefix))) findings.push(`en.json: no source uses ${id}`);
+}
+console.log(findings.length ? findings.join('\n') : `${english.size} messages are used and translated`);
+if (findings.length || english.size === 0) process.exitCode = 1;

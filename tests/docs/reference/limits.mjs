@@ -67,16 +67,16 @@ const SECTIONS = {
     'Wallet': [
         ["Characters in a payment's message", 'wallet/payments/payment_creation.cpp', 'NOTE_CHARACTERS_MAX'],
         ['Idempotency key', 'wallet/payments/idempotency_key.hpp', 'IDEMPOTENCY_KEY_BYTES_MAX', 'bytes'],
-        ['Entries in an export of the history', 'wallet/api/history_handlers.cpp', 'EXPORTED_MAX'],
-        ['Users in one page of a list', 'wallet/api/user_handlers.cpp', 'USER_PAGE_MAX'],
+        ['Entries in an export of the history', 'wallet/history/export_handlers.cpp', 'EXPORTED_MAX'],
+        ['Users in one page of a list', 'wallet/endpoints/user_handlers.cpp', 'USER_PAGE_MAX'],
         ["Body of a user's request", 'wallet/api/dispatch.cpp', 'USER_BODY_BYTES_MAX', 'bytes'],
         ['Payment requests in progress at one instance', 'wallet/api/payment_intake.hpp', 'PAYMENT_REQUESTS_MAX'],
         ['Pending payments of one user', 'wallet/payments/payment_creation.cpp', 'PENDING_PER_USER_MAX'],
-        ['API tokens of one user', 'wallet/payments/sessions.cpp', 'TOKENS_PER_USER_MAX'],
+        ['API tokens of one user', 'wallet/users/sessions.cpp', 'TOKENS_PER_USER_MAX'],
         ['Uploaded file', 'wallet/table/row.hpp', 'FILE_BYTES_MAX', 'bytes'],
         ['Rows in an uploaded file', 'wallet/table/row.hpp', 'ROWS_MAX'],
         ['Unpacked size of a workbook', 'wallet/table/package.hpp', 'UNPACKED_BYTES_MAX', 'bytes'],
-        ['Rows in a response from the audit log', 'wallet/api/audit_handlers.cpp', 'AUDIT_ROWS_MAX'],
+        ['Rows in a response from the audit log', 'wallet/endpoints/audit_handlers.cpp', 'AUDIT_ROWS_MAX'],
     ],
 };
 
