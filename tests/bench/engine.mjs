@@ -1,6 +1,6 @@
 // Runs `otento bench block` for native and ERC-20 transfers at two state sizes, and prints a table of medians.
 // Run it with `scripts/bench engine`.
-import { parseOptions } from '../e2e/lib.mjs';
+import { parseOptions } from '../e2e/support/lib.mjs';
 import { percentile, run } from './load/measure.mjs';
 
 const options = parseOptions({ rounds: 3, blocks: 100 });

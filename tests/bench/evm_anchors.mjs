@@ -8,7 +8,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, parseOptions } from '../e2e/lib.mjs';
+import { ROOT, parseOptions } from '../e2e/support/lib.mjs';
 
 const { otento, bench: folder, rounds, samples, filter, markdown } = parseOptions({
     bench: join(process.env.OTENTO_VECTORS ?? join(ROOT, '../shared/vectors'), 'evm-bench'),

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { compile } from '../../examples/first-light/compile.mjs';
 
 const { ContractFactory, JsonRpcProvider, Network, Wallet } =
-    createRequire(new URL('../e2e/lib.mjs', import.meta.url))('ethers');
+    createRequire(new URL('../e2e/support/lib.mjs', import.meta.url))('ethers');
 const HERE = dirname(fileURLToPath(import.meta.url));
 const GAS = 3_000_000;  // A fixed limit skips estimation, so that failing calls are mined too.
 

@@ -1,6 +1,6 @@
 // Tests the explorer of a real node in Chromium, at desktop and phone size.
-import { parseOptions, check } from '../e2e/lib.mjs';
-import { clusterSuite, step, teardown } from '../e2e/suite.mjs';
+import { parseOptions, check } from '../e2e/support/lib.mjs';
+import { clusterSuite, step, teardown } from '../e2e/support/suite.mjs';
 import { launch, open, pageOf, mockMembers } from './browser.mjs';
 import { deployCoin } from './coin.mjs';
 import * as journeys from './journeys.mjs';

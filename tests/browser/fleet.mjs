@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { check, parseOptions, run } from '../e2e/lib.mjs';
-import { step, suite, teardown } from '../e2e/suite.mjs';
+import { check, parseOptions, run } from '../e2e/support/lib.mjs';
+import { step, suite, teardown } from '../e2e/support/suite.mjs';
 import { inspect, launch, open } from './browser.mjs';
 
 const options = parseOptions({ out: '' });

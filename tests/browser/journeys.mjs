@@ -1,5 +1,5 @@
 // User journeys through the explorer. Each one runs in a given window and waits for the expected content.
-import { check, until } from '../e2e/lib.mjs';
+import { check, until } from '../e2e/support/lib.mjs';
 import { dragged, drop, inspect } from './browser.mjs';
 
 const HOSTILE = '<img src=x onerror="globalThis.hurt=1"> \u202egnp.exe';

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import Provider from 'oidc-provider';
-import { check, freePorts, parseOptions } from '../e2e/lib.mjs';
-import { step, suite, teardown } from '../e2e/suite.mjs';
-import { Wallet } from '../e2e/wallet/wallet.mjs';
+import { check, freePorts, parseOptions } from '../e2e/support/lib.mjs';
+import { step, suite, teardown } from '../e2e/support/suite.mjs';
+import { Wallet } from '../e2e/support/wallet/wallet.mjs';
 import { launch, WalletWindow } from './wallet-window.mjs';
 
 const PEOPLE = { hanako: { name: '山田 花子', email: 'hanako@example.com', groups: ['office'] },

@@ -1,7 +1,7 @@
 // Checks that the explorer of a permissioned chain shows its organisations and pending approvals, at desktop and phone
 // size.
-import { call, check, parseOptions } from '../e2e/lib.mjs';
-import { clusterSuite, step, teardown } from '../e2e/suite.mjs';
+import { call, check, parseOptions } from '../e2e/support/lib.mjs';
+import { clusterSuite, step, teardown } from '../e2e/support/suite.mjs';
 import { inspect, launch, open, pageOf } from './browser.mjs';
 
 const options = parseOptions({ 'served-by': '' });

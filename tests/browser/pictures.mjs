@@ -1,8 +1,8 @@
 // Takes the manual's screenshots of the explorer: a company coin on three real nodes, at desktop and phone size.
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { check, parseOptions, ROOT } from '../e2e/lib.mjs';
-import { clusterSuite, step } from '../e2e/suite.mjs';
+import { check, parseOptions, ROOT } from '../e2e/support/lib.mjs';
+import { clusterSuite, step } from '../e2e/support/suite.mjs';
 import { drop, launch, open, pageOf, mockMembers } from './browser.mjs';
 import { deployCoin } from './coin.mjs';
 

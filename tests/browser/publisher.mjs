@@ -1,5 +1,5 @@
 // Publishes checkpoints to real nodes, with the members' own cosignatures and a log key and a witness key of the test.
-import { call, until } from '../e2e/lib.mjs';
+import { call, until } from '../e2e/support/lib.mjs';
 import { Signer, policyOf } from './proof-files.mjs';
 
 /** Returns the policy of the nodes at `urls`, and a function that attests their newest block and returns its number. */

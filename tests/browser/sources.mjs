@@ -1,7 +1,7 @@
 // Tests how the explorer formats times, amounts and seals, and parses typed values and ABI files. It needs no browser.
 import { deepStrictEqual as same, match, throws } from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { independentStep, suite } from '../e2e/suite.mjs';
+import { independentStep, suite } from '../e2e/support/suite.mjs';
 
 const SOURCES = new URL('../../web/explorer/', import.meta.url);
 const esbuild = createRequire(new URL('../package.json', SOURCES))('esbuild');

@@ -4,8 +4,8 @@
 import { deepStrictEqual as same, ok, rejects, throws } from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { ROOT, parseOptions, random } from '../e2e/lib.mjs';
-import { independentStep, suite } from '../e2e/suite.mjs';
+import { ROOT, parseOptions, random } from '../e2e/support/lib.mjs';
+import { independentStep, suite } from '../e2e/support/suite.mjs';
 import { Signer, alterations, altered, formatProof, pathOf, policyOf, rootOf, splitProof } from './proof-files.mjs';
 
 const options = parseOptions({ seed: 1, rounds: 300 });

@@ -1,6 +1,6 @@
 // What the tests, the pictures and the benchmark of the wallet's pages share.
 import { join } from 'node:path';
-import { check, ROOT, run } from '../e2e/lib.mjs';
+import { check, ROOT, run } from '../e2e/support/lib.mjs';
 import { inspect, open } from './browser.mjs';
 
 /** Most steps wait for the ledger, which can be slow on a busy machine. */

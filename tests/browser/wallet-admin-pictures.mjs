@@ -2,8 +2,8 @@
 // With --shots FOLDER it saves a picture of each in both themes, and with --out FOLDER the manual's pictures.
 // --only TEXT selects the views whose name matches.
 import { join } from 'node:path';
-import { parseOptions, until } from '../e2e/lib.mjs';
-import { Wallet } from '../e2e/wallet/wallet.mjs';
+import { parseOptions, until } from '../e2e/support/lib.mjs';
+import { Wallet } from '../e2e/support/wallet/wallet.mjs';
 import { inspect } from './browser.mjs';
 import { ADMIN_ROUTES, createDemoCompany, openAs, whenLoaded } from './wallet-admin-lib.mjs';
 import { launch, pagesOf } from './wallet-window.mjs';

@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { parseOptions, until } from '../e2e/lib.mjs';
-import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
-import { Wallet } from '../e2e/wallet/wallet.mjs';
+import { parseOptions, until } from '../e2e/support/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/support/suite.mjs';
+import { Wallet } from '../e2e/support/wallet/wallet.mjs';
 import { chooseFile, confirmPlan, inspectLoaded, openAs } from './wallet-admin-lib.mjs';
 import { launch, pagesOf } from './wallet-window.mjs';
 

@@ -1,10 +1,10 @@
 // Plays a month in the wallet's pages, once for each width and language, and runs axe-core on every page on the way.
 // The months share one wallet and its renewal. --months selects fewer of them, as in --months phone-ja,desktop-en.
 import assert from 'node:assert/strict';
-import { parseOptions, until } from '../e2e/lib.mjs';
-import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
-import { keepSessions, restartAt } from '../e2e/wallet/clock.mjs';
-import { logInAs, Wallet } from '../e2e/wallet/wallet.mjs';
+import { parseOptions, until } from '../e2e/support/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/support/suite.mjs';
+import { keepSessions, restartAt } from '../e2e/support/wallet/clock.mjs';
+import { logInAs, Wallet } from '../e2e/support/wallet/wallet.mjs';
 import { importSource, launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ months: 'phone-en,phone-ja,desktop-en,desktop-ja', 'served-by': '' });

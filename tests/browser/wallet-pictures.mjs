@@ -2,9 +2,9 @@
 // every employee page at both widths and in both themes. Install fonts-inter and fonts-noto-color-emoji first.
 import { mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { check, parseOptions, ROOT, run } from '../e2e/lib.mjs';
-import { step, suite, teardown } from '../e2e/suite.mjs';
-import { Wallet } from '../e2e/wallet/wallet.mjs';
+import { check, parseOptions, ROOT, run } from '../e2e/support/lib.mjs';
+import { step, suite, teardown } from '../e2e/support/suite.mjs';
+import { Wallet } from '../e2e/support/wallet/wallet.mjs';
 import { launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ out: join(ROOT, 'docs/pictures'), all: '', language: 'en', 'served-by': '' });

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseOptions, ROOT, until } from '../e2e/lib.mjs';
-import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
-import { Wallet } from '../e2e/wallet/wallet.mjs';
+import { parseOptions, ROOT, until } from '../e2e/support/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/support/suite.mjs';
+import { Wallet } from '../e2e/support/wallet/wallet.mjs';
 import { importSource, launch, pagesOf, WalletWindow } from './wallet-window.mjs';
 
 const options = parseOptions({ 'served-by': '' });

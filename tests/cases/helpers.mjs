@@ -5,7 +5,7 @@ import { createECDH } from 'node:crypto';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { call, freePorts, parseOptions, run, removeFolder, until } from '../e2e/lib.mjs';
+import { call, freePorts, parseOptions, run, removeFolder, until } from '../e2e/support/lib.mjs';
 
 export const OTENTO = resolve(parseOptions({}).otento);
 

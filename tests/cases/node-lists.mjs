@@ -1,7 +1,7 @@
 // Regression tests for static-nodes.json, permissioned-nodes.json and disallowed-nodes.json.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { freePorts } from '../e2e/lib.mjs';
+import { freePorts } from '../e2e/support/lib.mjs';
 import {
     assertRejected, assertSuccess, CONCURRENT, nodeId, quorumGenesis, TRANSFER, utf8WithBom, Workspace,
 } from './helpers.mjs';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
 import { dirname } from 'node:path';
 import { describe, test } from 'node:test';
-import { run } from '../e2e/lib.mjs';
+import { run } from '../e2e/support/lib.mjs';
 import { assertRejected, assertSuccess, CONCURRENT, OTENTO, OTENTO_GENESIS, Workspace } from './helpers.mjs';
 
 /** Asserts that the text has no ASCII control characters other than tabs and line feeds. */

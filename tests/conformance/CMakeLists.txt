@@ -33,5 +33,5 @@ set_tests_properties(conformance.bn254 PROPERTIES LABELS conformance TIMEOUT ${t
 
 # What a client sees of chains that public clients have made.
 conformance_test(transcripts rpc-bpo2
-  ${NODE_PROGRAM} --test-reporter=spec ${CMAKE_SOURCE_DIR}/tests/e2e/transcripts.mjs --otento $<TARGET_FILE:otento> --schemas ${vectors}/openrpc.tar.zst
+  ${NODE_PROGRAM} --test-reporter=spec ${CMAKE_SOURCE_DIR}/tests/e2e/node/rpc-transcripts.mjs --otento $<TARGET_FILE:otento> --schemas ${vectors}/openrpc.tar.zst
   ${vectors}/rpc-shanghai.tar.zst ${vectors}/rpc-cancun.tar.zst ${vectors}/rpc-prague.tar.zst ${vectors}/rpc-bpo2.tar.zst)

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
-import { ROOT, parseOptions, run } from '../e2e/lib.mjs';
+import { ROOT, parseOptions, run } from '../e2e/support/lib.mjs';
 
 const options = parseOptions({ seed: 1, full: false });
 // The helpers parse the command line too, and know only --otento.

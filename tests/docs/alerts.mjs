@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, it } from 'node:test';
-import { Cluster, ROOT, parseOptions, run } from '../e2e/lib.mjs';
+import { Cluster, ROOT, parseOptions, run } from '../e2e/support/lib.mjs';
 
 const options = parseOptions({});
 const folder = join(ROOT, 'deploy/prometheus');
@@ -34,7 +34,7 @@ describe('alert rules', () => {
         const cluster = await Cluster.start({ otento: options.otento, nodes: 3 });
         t.after(() => cluster.stop({ keep: false }));
         await cluster.waitForLeader();
-        // tests/e2e/attest.mjs checks the last group against a publisher.
+        // tests/e2e/attest/tampering.mjs checks the last group against a publisher.
         const used = new Set(rules.split('- name: otento-publisher')[0].match(/\botento_\w+/g));
         assert.ok(used.size > 0);
         for (const node of cluster.nodes) {

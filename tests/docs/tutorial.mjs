@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, before, describe, it } from 'node:test';
-import { ROOT, call, freePorts, parseOptions, run, until } from '../e2e/lib.mjs';
+import { ROOT, call, freePorts, parseOptions, run, until } from '../e2e/support/lib.mjs';
 
 const STEP_TIMEOUT_MS = 180_000;
 const BALANCER_PORT = '8500';

@@ -1,5 +1,5 @@
 // First inputs for fuzz_tlog: one valid text of each transparency-log format.
-import { Signer, checkpointText } from '../e2e/tlog-reference.mjs';
+import { Signer, checkpointText } from '../e2e/support/attest/tlog-reference.mjs';
 
 /** @returns {string[]} */
 export function tlogSeeds() {

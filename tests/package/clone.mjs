@@ -4,8 +4,8 @@ import { appendFileSync, existsSync, mkdtempSync, readFileSync, readlinkSync, re
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT, check, run, until } from '../e2e/lib.mjs';
-import { step, suite, teardown } from '../e2e/suite.mjs';
+import { ROOT, check, run, until } from '../e2e/support/lib.mjs';
+import { step, suite, teardown } from '../e2e/support/suite.mjs';
 
 if (!existsSync(join(ROOT, '.git'))) {
     console.log('skipped: there is no git repository to clone');

@@ -5,11 +5,11 @@ import { createRequire } from 'node:module';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { ROOT, call, check, parseOptions, run, sleep, until, within } from '../e2e/lib.mjs';
-import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
+import { ROOT, call, check, parseOptions, run, sleep, until, within } from '../e2e/support/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/support/suite.mjs';
 import { Machine, Skip, installDebian, sh } from './machine.mjs';
 
-const { Wallet } = createRequire(join(ROOT, 'tests/e2e/lib.mjs'))('ethers');
+const { Wallet } = createRequire(join(ROOT, 'tests/e2e/support/lib.mjs'))('ethers');
 const SKIPPED = 77;
 const UNIT = '/lib/systemd/system/otento.service';
 const SETTINGS = '/etc/otento/otento.toml';

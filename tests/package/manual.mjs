@@ -1,8 +1,8 @@
 // Checks that the man page and the bash completion have every subcommand and flag of --help, with the same text.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { check, parseOptions } from '../e2e/lib.mjs';
-import { independentStep, suite } from '../e2e/suite.mjs';
+import { check, parseOptions } from '../e2e/support/lib.mjs';
+import { independentStep, suite } from '../e2e/support/suite.mjs';
 import { sh } from './machine.mjs';
 
 const options = parseOptions({});

@@ -6,10 +6,10 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { readCluster, writeCluster } from '../e2e/cluster/nodes.mjs';
-import { ports } from '../e2e/cluster/ports.mjs';
-import { Cluster, TEST_DATA, call, check, parseOptions, until } from '../e2e/lib.mjs';
-import { onFailure, step, suite, teardown } from '../e2e/suite.mjs';
+import { readCluster, writeCluster } from '../e2e/support/cluster/nodes.mjs';
+import { ports } from '../e2e/support/cluster/ports.mjs';
+import { Cluster, TEST_DATA, call, check, parseOptions, until } from '../e2e/support/lib.mjs';
+import { onFailure, step, suite, teardown } from '../e2e/support/suite.mjs';
 import { sign } from '../faults/transfer.mjs';
 
 const options = parseOptions({});

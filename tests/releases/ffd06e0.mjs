@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
-import { call, parseOptions, run, until } from '../e2e/lib.mjs';
+import { call, parseOptions, run, until } from '../e2e/support/lib.mjs';
 import { assertUnchanged, describePublicNames, describeStoredData } from './fleet-checks.mjs';
 import { FleetRelease } from './fleet-release.mjs';
 

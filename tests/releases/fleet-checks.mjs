@@ -7,8 +7,8 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, it } from 'node:test';
-import { ROOT, call, run, until } from '../e2e/lib.mjs';
-import { SelfStarting, allReady } from '../e2e/self-starting.mjs';
+import { ROOT, call, run, until } from '../e2e/support/lib.mjs';
+import { SelfStarting, allReady } from '../e2e/support/cluster/self-starting.mjs';
 
 const STARTED_MS = Date.now();
 

@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { TEST_DATA, freePorts, run, removeFolder } from '../e2e/lib.mjs';
-import { logInAs } from '../e2e/wallet/wallet.mjs';
+import { TEST_DATA, freePorts, run, removeFolder } from '../e2e/support/lib.mjs';
+import { logInAs } from '../e2e/support/wallet/wallet.mjs';
 
 /** Replaces the recorded ports with free ones. Each node's member list names them too, as docs/how-to/run-a-cluster.md requires. */
 async function moveToFreePorts(folder, binaries) {

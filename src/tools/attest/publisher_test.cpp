@@ -1,5 +1,5 @@
 // Runs the publisher against fake members and a fake witness that follows c2sp.org/tlog-witness.
-// tests/e2e/attest.mjs uses real ones.
+// tests/e2e/attest/tampering.mjs uses real ones.
 #include <tools/attest/publisher.hpp>
 
 #include <common/jsonrpc/response.hpp>

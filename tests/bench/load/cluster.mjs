@@ -6,8 +6,8 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Cluster, ROOT, call, parseOptions, sleep } from '../../e2e/lib.mjs';
-import { Etcd } from '../../e2e/order/etcd.mjs';
+import { Cluster, ROOT, call, parseOptions, sleep } from '../../e2e/support/lib.mjs';
+import { Etcd } from '../../e2e/support/etcd/etcd.mjs';
 import { percentile, residentMb, run } from './measure.mjs';
 import { cpuTicks, measureThroughput } from './throughput.mjs';
 

@@ -3,7 +3,7 @@
 // affects both equally and the ratios vary less.
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { ROOT, parseOptions } from '../../e2e/lib.mjs';
+import { ROOT, parseOptions } from '../../e2e/support/lib.mjs';
 
 const options = parseOptions({ other: '', rev: '', pairs: 3, count: 10_000, senders: 5000, kills: 5, latencySeconds: 20, together: false });
 /** @type {[string, string, number][]} Name, field, and 1 where more is better. */

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Cluster, ROOT, call, check, freePorts, parseOptions, until } from '../../e2e/lib.mjs';
+import { Cluster, ROOT, call, check, freePorts, parseOptions, until } from '../../e2e/support/lib.mjs';
 import { percentile, run } from './measure.mjs';
 
 const options = parseOptions({

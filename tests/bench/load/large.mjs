@@ -4,7 +4,7 @@
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { Cluster, ROOT, call, parseOptions, until } from '../../e2e/lib.mjs';
+import { Cluster, ROOT, call, parseOptions, until } from '../../e2e/support/lib.mjs';
 import { percentile, residentMb, run } from './measure.mjs';
 
 const require = createRequire(join(ROOT, 'examples/first-light/package.json'));

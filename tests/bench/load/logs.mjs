@@ -1,8 +1,8 @@
 // Times eth_getLogs over a whole chain of large blocks full of logs, and again with ten times the transactions.
 // Prints a table. Run it with `scripts/bench logs`.
 import { join } from 'node:path';
-import { deployEmitter, topicsOf } from '../../e2e/emitter.mjs';
-import { Cluster, ROOT, call, check, parseOptions, sleep, until } from '../../e2e/lib.mjs';
+import { deployEmitter, topicsOf } from '../../e2e/support/clients/emitter.mjs';
+import { Cluster, ROOT, call, check, parseOptions, sleep, until } from '../../e2e/support/lib.mjs';
 import { percentile, run } from './measure.mjs';
 
 const options = parseOptions({ transactions: 400_000, load: join(ROOT, 'build/release/bin/otento-load') });

@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Cluster, ROOT, call, parseOptions, sleep } from '../../e2e/lib.mjs';
+import { Cluster, ROOT, call, parseOptions, sleep } from '../../e2e/support/lib.mjs';
 import { percentile } from './measure.mjs';
 
 const require = createRequire(join(ROOT, 'examples/first-light/package.json'));

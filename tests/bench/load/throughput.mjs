@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { call, sleep } from '../../e2e/lib.mjs';
+import { call, sleep } from '../../e2e/support/lib.mjs';
 import { run } from './measure.mjs';
 
 const MICROSECONDS_PER_TICK = 10_000;

@@ -2,8 +2,8 @@
 // wallet needs to index that history and to serve each route. With --postgres, read the latencies, which include the database.
 // A quarter of the entries are bonuses. One account, like a cafeteria, receives half of the transfers.
 import { readFileSync } from 'node:fs';
-import { parseOptions, sleep } from '../../e2e/lib.mjs';
-import { Wallet } from '../../e2e/wallet/wallet.mjs';
+import { parseOptions, sleep } from '../../e2e/support/lib.mjs';
+import { Wallet } from '../../e2e/support/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
 
 const options = parseOptions({ people: 50_000, entries: 1_000_000, postgres: false });

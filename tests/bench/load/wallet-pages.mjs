@@ -3,8 +3,8 @@
 // of the static files, and the median of --runs loads counts. The table also names the slowest request of each page.
 import { ADMIN_ROUTES, createDemoCompany, openAs } from '../../browser/wallet-admin-lib.mjs';
 import { launch, pagesOf } from '../../browser/wallet-window.mjs';
-import { parseOptions, sleep, until } from '../../e2e/lib.mjs';
-import { Wallet } from '../../e2e/wallet/wallet.mjs';
+import { parseOptions, sleep, until } from '../../e2e/support/lib.mjs';
+import { Wallet } from '../../e2e/support/wallet/wallet.mjs';
 
 const options = parseOptions({ people: 50_000, runs: 3, postgres: false, 'served-by': '' });
 const TARGET_MS = 1000;

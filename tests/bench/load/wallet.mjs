@@ -14,8 +14,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { parseOptions, sleep, until } from '../../e2e/lib.mjs';
-import { Wallet, logInAs } from '../../e2e/wallet/wallet.mjs';
+import { parseOptions, sleep, until } from '../../e2e/support/lib.mjs';
+import { Wallet, logInAs } from '../../e2e/support/wallet/wallet.mjs';
 import { percentile } from './measure.mjs';
 
 const options = parseOptions({ people: 5000, payers: 100, perSecond: 100, seconds: 30, postgres: false, overload: 0, pages: 0, payroll: false, entries: 0, settle: false, all: false, fileKeys: false, blockTime: 5 });

@@ -1,7 +1,7 @@
 // Generates the pages of RPC methods and metrics from what a running cluster reports.
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { Cluster } from '../../e2e/lib.mjs';
+import { Cluster } from '../../e2e/support/lib.mjs';
 import { escape, page, table } from './markdown.mjs';
 
 /** @typedef {{ name: string, summary: string, params: { name: string, required: boolean }[], result: { description: string } }} Method */

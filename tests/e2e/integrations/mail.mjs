@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import PostalMime from 'postal-mime';
 import { SMTPServer } from 'smtp-server';
-import { check, run } from '../lib.mjs';
+import { check, run } from '../support/lib.mjs';
 
 /** Creates a self-signed certificate for 127.0.0.1 in a folder, and returns it with its key and its path. */
 export async function makeCertificate(folder) {

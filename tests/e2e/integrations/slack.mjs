@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { isValidSlackRequest } from '@slack/bolt';
 import { WebClient } from '@slack/web-api';
-import { until } from '../lib.mjs';
+import { until } from '../support/lib.mjs';
 
 export const BOT_TOKEN = 'xoxb-test-token';
 const TEAM = 'T0HOME';

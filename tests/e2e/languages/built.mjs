@@ -1,7 +1,7 @@
 // Locates the programs that scripts/setup builds for the tests of web3.py, web3j and go-ethereum.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { check, ROOT, run } from '../lib.mjs';
+import { check, ROOT, run } from '../support/lib.mjs';
 
 const BUILT = join(ROOT, 'build/tools/clients');
 const TIMEOUT_MS = 240_000;

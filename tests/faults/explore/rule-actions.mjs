@@ -90,7 +90,7 @@ async function createForeignArchive({ cluster }) {
 }
 
 /** Imports a helper of the end-to-end tests, which have no type annotations. @param {string} name */
-const importHelper = (name) => import(new URL(`../../e2e/attest/${name}.mjs`, import.meta.url).href);
+const importHelper = (name) => import(new URL(`../../e2e/support/attest/${name}.mjs`, import.meta.url).href);
 
 /** @type {Record<string, import('./actions.mjs').Action>} */
 export const ruleActions = {
