@@ -1,11 +1,11 @@
 // Shared helpers for the regression tests: a temporary directory per test, nodes on loopback, and common inputs.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
 import { createECDH } from 'node:crypto';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { call, freePorts, parseOptions, run, removeFolder, until } from '../e2e/support/lib.mjs';
+import { call, freePorts, parseOptions, run, removeFolder } from '../e2e/support/lib.mjs';
+import { NodeProcess } from '../e2e/support/node-process.mjs';
 
 export const OTENTO = resolve(parseOptions({}).otento);
 
@@ -70,22 +70,14 @@ export function assertRejected(result, pattern) {
 }
 
 /** One Otento node with its own data directory and loopback ports. */
-class TestNode {
-    /** Everything that the process has written to standard output and standard error. */
-    log = '';
-    #child;
-    #closed;
-    #running = false;
-
-    constructor(number, datadir, [p2pPort, raftPort, rpcPort]) {
-        Object.assign(this, { datadir, p2pPort, raftPort, rpcPort });
+class TestNode extends NodeProcess {
+    constructor(number, datadir, ports) {
+        super(OTENTO, datadir, ports);
         this.id = nodeId(number);
-        this.enode = `enode://${this.id}@127.0.0.1:${p2pPort}?discport=0&raftport=${raftPort}`;
-        this.url = `http://127.0.0.1:${rpcPort}`;
+        this.enode = `enode://${this.id}@127.0.0.1:${this.p2pPort}?discport=0&raftport=${this.raftPort}`;
+        this.url = this.rpc;
         this.ipcPath = join(datadir, 'geth.ipc');
     }
-
-    get pid() { return this.#child.pid; }
 
     /** Writes a list of enode URLs, such as static-nodes.json, into the data directory. */
     writeList(name, enodes) {
@@ -93,45 +85,7 @@ class TestNode {
     }
 
     /** Starts the process and returns without waiting for it. */
-    start(...flags) {
-        this.#child = spawn(OTENTO, ['--datadir', this.datadir, '--listen.addr', '127.0.0.1',
-            '--port', `${this.p2pPort}`, '--raft', '--raftport', `${this.raftPort}`,
-            '--http', '--http.port', `${this.rpcPort}`, ...flags], { stdio: ['ignore', 'pipe', 'pipe'] });
-        this.#running = true;
-        for (const stream of [this.#child.stdout, this.#child.stderr]) {
-            stream.setEncoding('utf8').on('data', (text) => { this.log += text; });
-        }
-        this.#child.on('error', (error) => { this.log += error.message; });
-        this.#closed = new Promise((done) => this.#child.on('close', () => {
-            this.#running = false;
-            done();
-        }));
-    }
-
-    /** Polls `condition` and returns its first truthy value. Fails with the log if the node exits or time runs out. */
-    async waitFor(description, condition) {
-        const value = await until(description, () => !this.#running || condition())
-            .catch((error) => assert.fail(`${error.message}\n${this.log}`));
-        assert.ok(this.#running, `the node exited while the test waited until ${description}:\n${this.log}`);
-        return value;
-    }
-
-    /** Waits until /readyz reports that the node is ready. */
-    waitUntilReady() {
-        return this.waitFor('the node is ready', async () => (await (await fetch(`${this.url}/readyz`)).json()).ready);
-    }
-
-    /** Waits until the log matches `pattern`. */
-    waitForLog(pattern) {
-        return this.waitFor(`the log matches ${pattern}`, () => pattern.test(this.log));
-    }
-
-    /** Waits until the process exits by itself, and returns its exit code and output. */
-    async waitForExit() {
-        await until('the node exits', () => !this.#running)
-            .catch((error) => assert.fail(`${error.message}\n${this.log}`));
-        return { code: this.#child.exitCode, output: this.log };
-    }
+    start(...flags) { super.start('--raft', ...flags); }
 
     /** Calls a JSON-RPC method over HTTP and returns its result. */
     call(method, ...params) {
@@ -146,12 +100,6 @@ class TestNode {
     /** Waits until the node has the receipt of a transaction, and returns it. */
     waitForReceipt(hash) {
         return this.waitFor('the transaction has a receipt', () => this.call('eth_getTransactionReceipt', hash));
-    }
-
-    /** Sends a signal to the process. The returned promise resolves when it has exited and `log` is complete. */
-    stop(signal = 'SIGTERM') {
-        this.#child?.kill(signal);
-        return this.#closed;
     }
 }
 

@@ -39,9 +39,9 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         for (const node of nodes) await node.init();
         for (const node of nodes) node.start();
         for (const node of nodes) {
-            await until('the node reports the existing archive', () => node.log().includes(`already exists (${archive} has its blocks up to ${Number(last.number)}`), 30);
+            await until('the node reports the existing archive', () => node.log.includes(`already exists (${archive} has its blocks up to ${Number(last.number)}`), 30);
         }
-        check(!(await Promise.all(nodes.map((node) => node.ready()))).some(Boolean), 'no node is ready');
+        check(!(await Promise.all(nodes.map((node) => node.isReady()))).some(Boolean), 'no node is ready');
     });
 
     const restore = (node, ...upTo) => otento('restore', '--from', archive, '--datadir', node.datadir, ...upTo);
@@ -50,7 +50,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
         await restore(nodes[0], '--to-block', 5);
         for (const node of nodes.slice(1)) await restore(node);
         for (const node of nodes) node.start();
-        await until('the node reports that the chains differ', () => /has a chain up to block 10 .* this node has one up to block 5/.test(nodes[0].log()), 30);
+        await until('the node reports that the chains differ', () => /has a chain up to block 10 .* this node has one up to block 5/.test(nodes[0].log), 30);
     });
 
     step('nodes that were restored to the same block continue the chain', async () => {

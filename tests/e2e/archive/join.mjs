@@ -1,14 +1,13 @@
 // A new node with --archive starts from the archive's newest snapshot and catches up with the members. If it cannot, it takes
 // its state from a member. Either way it ends with the members' chain.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
 import { serve } from '../support/aws/network.mjs';
 import { TestFleet } from '../support/fleet/harness.mjs';
 import { call, freePorts, parseOptions, run, until } from '../support/lib.mjs';
+import { NodeProcess } from '../support/node-process.mjs';
 import { clusterSuite, independentStep, step, teardown } from '../support/suite.mjs';
 
 const options = parseOptions({});
@@ -102,21 +101,17 @@ await clusterSuite('joining from an archive', { otento: options.otento, nodes: 1
         await expectFallback('damaged-node', 'has no usable snapshot', folder('damaged'));
     });
 
-    let other;
-    teardown(() => other?.kill('SIGKILL'));
+    const fork = new NodeProcess(options.otento, folder('fork'), await freePorts(3));
+    teardown(() => fork.stop('SIGKILL'));
     independentStep('it does so if the archive has a chain that the members do not have', async () => {
-        const [port, raftPort, httpPort] = (await freePorts(3)).map(String);
-        const fork = { datadir: folder('fork'), rpc: `http://127.0.0.1:${httpPort}` };
         await otento('restore', '--from', archive, '--datadir', fork.datadir, '--to-block', '1');
-        other = spawn(options.otento, ['--datadir', fork.datadir, '--bootstrap-expect', '1', '--listen.addr', '127.0.0.1', '--port', port,
-            '--raftport', raftPort, '--http', '--http.port', httpPort, '--raftblocktime', '1', ...flags.split(' ')], { stdio: 'ignore' });
-        await until('the other cluster is ready', async () => (await fetch(`${fork.rpc}/readyz`)).ok);
+        fork.start('--bootstrap-expect', '1', '--raftblocktime', '1', ...flags.split(' '));
+        await fork.waitUntilReady();
         await pay(fork, account, 2, 5);
         await archiveOnce(fork, folder('shorter'), '1');
         await pay(fork, account, Number((await headOf(first)).number), 5);
         await archiveOnce(fork, folder('longer'), '1');
-        other.kill('SIGKILL');
-        await once(other, 'exit');
+        await fork.stop('SIGKILL');
         await expectFallback('shorter-node', "the members' chain does not contain the archive's block 3", folder('shorter'));
         await expectFallback('longer-node', "no reachable voter has the archive's block", folder('longer'));
     });

@@ -1,12 +1,11 @@
 // State snapshots in the archive, and nodes that are ready before they have their history: by restore and by join. Until the
 // history has arrived, a request that needs it fails with error 4444. Afterwards it gives what the first node gives.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Wallet, getCreateAddress, toBeHex, toQuantity } from 'ethers';
 import { JsonProcess, call, freePorts, parseOptions, run, until } from '../support/lib.mjs';
+import { NodeProcess } from '../support/node-process.mjs';
 import { clusterSuite, onFailure, step, teardown } from '../support/suite.mjs';
 
 const options = parseOptions({});
@@ -107,17 +106,12 @@ await clusterSuite('snapshots and history', { otento: options.otento, nodes: 1, 
         await otento(0, 'archive', 'verify', damaged);
     });
 
-    const [port, raftPort, httpPort] = (await freePorts(3)).map(String);
-    const restored = { rpc: `http://127.0.0.1:${httpPort}`, datadir: join(cluster.dir, 'restored'), log: '', child: null };
-    const stopRestored = async () => {
-        if (restored.child?.kill('SIGKILL')) await once(restored.child, 'exit');
-    };
+    const restored = new NodeProcess(options.otento, join(cluster.dir, 'restored'), await freePorts(3));
+    const stopRestored = () => restored.stop('SIGKILL');
     const startRestored = async () => {
         await stopRestored();
-        restored.child = spawn(options.otento, ['--datadir', restored.datadir, '--bootstrap-expect', '1', '--listen.addr', '127.0.0.1',
-            '--port', port, '--raftport', raftPort, '--http', '--http.port', httpPort, '--http.api', 'eth,debug,otento']);
-        for (const stream of [restored.child.stdout, restored.child.stderr]) stream.on('data', (text) => { restored.log += text; });
-        await until('the restored node is ready', async () => (await fetch(`${restored.rpc}/readyz`)).ok);
+        restored.start('--bootstrap-expect', '1', '--http.api', 'eth,debug,otento');
+        await restored.waitUntilReady();
     };
     teardown(stopRestored);
     onFailure(() => console.error(restored.log));

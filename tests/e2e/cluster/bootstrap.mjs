@@ -14,7 +14,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         for (let round = 1; round <= options.rounds; round++) {
             const names = join(cluster.dir, `round${round}`);
             const nodes = await cluster.make(3, names);
-            writeFileSync(names, nodes.map((node) => `127.0.0.1:${node.p2p}`).join('\n'));
+            writeFileSync(names, nodes.map((node) => `127.0.0.1:${node.p2pPort}`).join('\n'));
             const order = [...nodes].sort(() => next() - 0.5);
             for (const [i, node] of order.entries()) {
                 node.start();
@@ -45,7 +45,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         await nodes[2].stop('SIGKILL');
         for (const added of await cluster.make(2, nodes[0].names)) {
             added.start();
-            await until('the new node is ready', () => added.ready(), 60);
+            await until('the new node is ready', () => added.isReady(), 60);
         }
     });
 
@@ -63,9 +63,9 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
 
     step('a node that cannot bootstrap names the missing peer', async () => {
         const [odd] = await cluster.make(1, join(cluster.dir, 'odd'));
-        writeFileSync(odd.names, `127.0.0.1:${odd.p2p}\n127.0.0.1:1`);
+        writeFileSync(odd.names, `127.0.0.1:${odd.p2pPort}\n127.0.0.1:1`);
         odd.start(2);
-        await until('the log names the missing peer', () => /waiting to bootstrap the cluster.*127\.0\.0\.1:1/.test(odd.log()), 20);
+        await until('the log names the missing peer', () => /waiting to bootstrap the cluster.*127\.0\.0\.1:1/.test(odd.log), 20);
         const { reason } = await (await fetch(`${odd.rpc}/readyz`)).json();
         check(reason.includes('127.0.0.1:1'), `/readyz names the missing peer: ${reason}`);
     });
@@ -74,7 +74,7 @@ await new SelfStarting(options.otento).suite('bootstrapping with one start comma
         const [alone] = await cluster.make(1, '');
         for (let start = 1; start <= 2; start++) {
             alone.start(1, null);
-            await until(`the node is ready after start ${start}`, () => alone.ready(), 20);
+            await until(`the node is ready after start ${start}`, () => alone.isReady(), 20);
             await alone.stop('SIGKILL');
         }
     });

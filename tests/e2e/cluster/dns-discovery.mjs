@@ -29,7 +29,7 @@ await new SelfStarting(options.otento).suite('discovery through DNS', async (clu
     execFileSync('mount', ['--bind', file, '/etc/resolv.conf']);
     const nodes = await cluster.make(4, '');
     const records = nodes.slice(0, 3)
-        .map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2p}`);
+        .map((node) => `--srv-host=_otento._tcp.ledger.test,${node.name}.ledger.test,${node.p2pPort}`);
     const server = spawn('dnsmasq',
         ['--keep-in-foreground', '--no-resolv', '--no-hosts', '--listen-address=127.0.0.1', '--bind-interfaces',
         '--user=root', '--pid-file=', '--address=/ledger.test/127.0.0.1', ...records], { stdio: 'ignore' });
@@ -41,7 +41,7 @@ await new SelfStarting(options.otento).suite('discovery through DNS', async (clu
     });
 
     step('a fourth node joins through an A record', async () => {
-        nodes[3].start(3, `dns:node1.ledger.test:${nodes[0].p2p}`);
+        nodes[3].start(3, `dns:node1.ledger.test:${nodes[0].p2pPort}`);
         await allReady(nodes);
         check((await call(nodes[3].rpc, 'raft_cluster')).length === 4, 'the cluster has four members');
     });

@@ -13,7 +13,7 @@ await new SelfStarting(options.otento).suite('restarting a node that lost its di
     step('each voter in turn loses its disk and becomes a voter again', async () => {
         for (const [i, lost] of nodes.entries()) {
             const other = nodes[(i + 1) % 3];
-            const before = (await members(other)).find((member) => member.p2pPort === lost.p2p).raftId;
+            const before = (await members(other)).find((member) => member.p2pPort === lost.p2pPort).raftId;
             await lost.stop('SIGKILL');
             await lost.init();
             const began = Date.now();

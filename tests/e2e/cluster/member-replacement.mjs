@@ -25,7 +25,7 @@ class Payer {
             const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 1,
                 nonce, to: `0x${'77'.repeat(20)}` });
             const hash = await until('a node accepts the transaction', async () => {
-                for (const node of cluster.nodes.filter((one) => one.isRunning())) {
+                for (const node of cluster.nodes.filter((one) => one.running)) {
                     const taken = await call(node.rpc, 'eth_sendRawTransaction', [raw], 3_000)
                         .catch((error) => /already known|nonce too low/.test(error.message) ? 'known' : null);
                     if (taken) return taken;
@@ -45,7 +45,7 @@ class Payer {
 }
 
 const members = (node) => call(node.rpc, 'raft_cluster');
-const idOf = async (asked, node) => (await members(asked)).find((member) => member.p2pPort === node.p2p)?.raftId;
+const idOf = async (asked, node) => (await members(asked)).find((member) => member.p2pPort === node.p2pPort)?.raftId;
 const voters = async (node) =>
     (await members(node)).filter((member) => member.role !== 'learner').map((member) => member.raftId);
 
@@ -99,7 +99,7 @@ await new SelfStarting(options.otento, { alloc: { [wallet.address]: { balance: '
             const oldId = await idOf(added, old);
             await old.stop();
             rmSync(old.datadir, { recursive: true });
-            check(/left the cluster/.test(old.log()), 'the old node has left the cluster');
+            check(/left the cluster/.test(old.log), 'the old node has left the cluster');
             nodes = [...nodes.filter((node) => node !== old), added];
             await until('the new node has replaced the old voter', async () => {
                 const now = await voters(added);

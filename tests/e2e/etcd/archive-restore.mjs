@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { JsonProcess, call, check, parseOptions, run, sleep, removeFolder, until } from '../support/lib.mjs';
 import { Etcd } from '../support/etcd/etcd.mjs';
-import { Node, Payer, RECIPIENT } from '../support/etcd/node.mjs';
+import { EtcdOrderedNode, Payer, RECIPIENT } from '../support/etcd/node.mjs';
 import { onFailure, step, suite, teardown } from '../support/suite.mjs';
 
 const options = parseOptions({});
@@ -14,11 +14,11 @@ const dir = mkdtempSync(join(tmpdir(), 'otento-order-archive-'));
 const archive = join(dir, 'archive');
 const people = Array.from({ length: 4 }, () => Wallet.createRandom());
 const nodes = [];
-for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `node${i}`));
+for (let i = 1; i <= 3; i++) nodes.push(await EtcdOrderedNode.make(options.otento, dir, `node${i}`));
 const payers = people.map((wallet) => new Payer(wallet, nodes));
 const copy = () => new JsonProcess(options.otento,
     ['archive', '--from', nodes.map((node) => node.rpc).join(), '--to', archive, '--json']);
-const cuts = () => nodes.reduce((sum, node) => sum + node.process.stderr.split('log compacted').length - 1, 0);
+const cuts = () => nodes.reduce((sum, node) => sum + node.log.split('log compacted').length - 1, 0);
 const archived = async () => Number((await run(options.otento, ['archive', 'head', archive])).stdout);
 const height = async () => Number(await call(nodes[0].rpc, 'eth_blockNumber'));
 const payFor = async (condition) => {
@@ -42,12 +42,12 @@ let archiver = null;
 await suite('restoring an etcd-ordered cluster from its archive', async () => {
     onFailure(() => {
         for (const node of nodes) {
-            console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+            console.error(`\n${node.name}:\n${(node.previousLog + node.log).split('\n').slice(-25).join('\n')}`);
         }
     });
     teardown(() => {
         for (const payer of payers) payer.ended = true;
-        for (const node of nodes) node.process?.child.kill('SIGKILL');
+        for (const node of nodes) node.signal('SIGKILL');
         archiver?.child.kill('SIGKILL');
         etcd?.end();
         removeFolder(dir);
@@ -58,7 +58,7 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
     const how = ['--order', etcd.order('ledger'), '--raftlogkeep', '20', '--archive', archive];
     for (const node of nodes) node.start(...how);
     await until('all nodes are ready',
-        async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean));
+        async () => (await Promise.all(nodes.map((node) => node.isReady()))).every(Boolean));
 
     step('the log is not compacted before its blocks are archived', async () => {
         await payFor(() => Promise.all([sleep(12_000), until('there are over 60 blocks', async () => await height() > 60, 180)]));
@@ -78,11 +78,11 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
     });
 
     step('after all disks are lost, an empty node names the restore command', async () => {
-        for (const node of nodes) await node.kill();
+        for (const node of nodes) await node.stop('SIGKILL');
         for (const node of nodes) rmSync(node.datadir, { recursive: true });
         nodes[0].start(...how);
-        await until('the empty node names the restore command', () => nodes[0].process.stderr.includes(`run: otento restore --from ${archive} --datadir ${nodes[0].datadir}`));
-        await nodes[0].kill('SIGTERM');
+        await until('the empty node names the restore command', () => nodes[0].log.includes(`run: otento restore --from ${archive} --datadir ${nodes[0].datadir}`));
+        await nodes[0].stop();
         rmSync(nodes[0].datadir, { recursive: true });
     });
 
@@ -105,11 +105,11 @@ await suite('restoring an etcd-ordered cluster from its archive', async () => {
         const { code, stderr } = await run(options.otento,
             ['archive', '--once', '--from', nodes[0].rpc, '--to', archive, '--snapshot-bytes', '1']);
         check(code === 0, stderr);
-        await nodes[2].kill();
+        await nodes[2].stop('SIGKILL');
         rmSync(nodes[2].datadir, { recursive: true });
         nodes[2].start(...how);
-        await payFor(() => until('the node is ready', () => nodes[2].ready(), 180));
-        check(nodes[2].process.stderr.includes("started from the archive's snapshot"), 'it has used the snapshot');
+        await payFor(() => until('the node is ready', () => nodes[2].isReady(), 180));
+        check(nodes[2].log.includes("started from the archive's snapshot"), 'it has used the snapshot');
         await allMined();
     });
 });

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from '../support/etcd/etcd.mjs';
 import { Link } from '../support/etcd/link.mjs';
-import { Node, Payer, RECIPIENT } from '../support/etcd/node.mjs';
+import { EtcdOrderedNode, Payer, RECIPIENT } from '../support/etcd/node.mjs';
 import { call, check, parseOptions, run, sleep, removeFolder, until } from '../support/lib.mjs';
 import { onFailure, step, suite, teardown } from '../support/suite.mjs';
 
@@ -18,9 +18,9 @@ const people = Array.from({ length: 6 }, () => Wallet.createRandom());
 let unpaid = 0;
 
 const nodes = [];
-for (let i = 1; i <= 3; i++) nodes.push(await Node.make(options.otento, dir, `node${i}`));
+for (let i = 1; i <= 3; i++) nodes.push(await EtcdOrderedNode.make(options.otento, dir, `node${i}`));
 const allReady = (seconds) => until('all nodes are ready',
-    async () => (await Promise.all(nodes.map((node) => node.ready()))).every(Boolean), seconds);
+    async () => (await Promise.all(nodes.map((node) => node.isReady()))).every(Boolean), seconds);
 const leader = () => until('a node is the leader', async () => {
     for (const node of nodes) if (await node.role() === 'minter') return node;
     return null;
@@ -57,12 +57,12 @@ let link = null;
 await suite('ordering blocks through etcd', async () => {
     onFailure(() => {
         for (const node of nodes) {
-            console.error(`\n${node.name}:\n${(node.previousLog + (node.process?.stderr ?? '')).split('\n').slice(-25).join('\n')}`);
+            console.error(`\n${node.name}:\n${(node.previousLog + node.log).split('\n').slice(-25).join('\n')}`);
         }
     });
     teardown(() => {
         for (const payer of payers) payer.ended = true;
-        for (const node of nodes) node.process?.child.kill('SIGKILL');
+        for (const node of nodes) node.signal('SIGKILL');
         etcd?.end();
         link?.end();
         removeFolder(dir);
@@ -84,7 +84,7 @@ await suite('ordering blocks through etcd', async () => {
         pay();
         await sleep(1000);
         first = await leader();
-        await first.kill();
+        await first.stop('SIGKILL');
         const second = await leader();
         check(second !== first, 'another node is the leader');
         await sleep(500);
@@ -95,7 +95,7 @@ await suite('ordering blocks through etcd', async () => {
 
     step('nothing is lost when a leader is cut off from etcd or suspended', async () => {
         if (first !== nodes[0]) {
-            for (const node of nodes.slice(1)) await node.kill('SIGTERM');
+            for (const node of nodes.slice(1)) await node.stop();
             await until('the first node leads', async () => await nodes[0].role() === 'minter');
             for (const node of nodes.slice(1)) node.start(...ordered);
             await allReady();
@@ -108,9 +108,9 @@ await suite('ordering blocks through etcd', async () => {
         link.reconnect();
         await sleep(500);
         const now = await leader();
-        now.process.child.kill('SIGSTOP');
+        now.signal('SIGSTOP');
         await sleep(5000);
-        now.process.child.kill('SIGCONT');
+        now.signal('SIGCONT');
         await sleep(300);
         say(`${await settle()}`);
     });
@@ -134,28 +134,28 @@ await suite('ordering blocks through etcd', async () => {
 
     step('a node that fell behind the compacted log fetches the state', async () => {
         const late = nodes[1];
-        await late.kill();
+        await late.stop('SIGKILL');
         const cuts = () => nodes.reduce((sum, node) =>
-            sum + (node === late ? 0 : node.process.stderr.split('log compacted').length), 0);
+            sum + (node === late ? 0 : node.log.split('log compacted').length), 0);
         const before = cuts();
         pay();
         // The first compaction may keep the node's last entry.
         await until('the log is compacted beyond the stopped node', () => cuts() > before + 1, 40);
         late.start(...ordered);
         await allReady();
-        check(late.process.stderr.includes('fetching the state'), 'the node fetches the state');
+        check(late.log.includes('fetching the state'), 'the node fetches the state');
         say(`${await settle()}`);
     });
 
     step('one node alone mines, and two nodes recover after losing their disks', async () => {
-        for (const node of nodes.slice(1)) await node.kill();
+        for (const node of nodes.slice(1)) await node.stop('SIGKILL');
         await until('the remaining node is the leader', async () => await nodes[0].role() === 'minter');
         const alone = await people[0].signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 21_000, value: 0,
             nonce: payers[0].nonce, to: RECIPIENT });
         payers[0].nonce++;
         check(await call(nodes[0].rpc, 'eth_sendRawTransactionSync', [alone]), 'a single node mines a transaction');
         unpaid++;
-        await nodes[0].kill();
+        await nodes[0].stop('SIGKILL');
         for (const node of nodes.slice(1)) rmSync(node.datadir, { recursive: true });
         for (const node of nodes) node.start(...ordered);
         pay();
@@ -175,7 +175,7 @@ await suite('ordering blocks through etcd', async () => {
             return ids.length === 3 && ids;
         });
         const gone = Array.from({ length: Math.max(...living) }, (_, i) => i + 1).filter((id) => !living.includes(id));
-        for (const node of nodes) await node.kill('SIGTERM');
+        for (const node of nodes) await node.stop();
         for (const node of nodes) node.start('--members.failed', gone.join(','));
         await allReady(60);
         pay();
@@ -184,12 +184,12 @@ await suite('ordering blocks through etcd', async () => {
     });
 
     step('the cluster moves back to etcd', async () => {
-        for (const node of nodes) await node.kill();
+        for (const node of nodes) await node.stop('SIGKILL');
         for (const node of nodes) node.start('--order', etcd.order('again'));
         await allReady(60);
         pay();
         await sleep(500);
         say(`${await settle()}`);
-        for (const node of nodes) await node.kill('SIGTERM');
+        for (const node of nodes) await node.stop();
     });
 });

@@ -5,7 +5,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Etcd } from '../support/etcd/etcd.mjs';
-import { JsonProcess, call, check, freePorts, parseOptions, random, run, removeFolder, until } from '../support/lib.mjs';
+import { call, check, freePorts, parseOptions, random, run, removeFolder, until } from '../support/lib.mjs';
+import { NodeProcess } from '../support/node-process.mjs';
 import { onFailure, step, suite, teardown } from '../support/suite.mjs';
 
 const options = parseOptions({ transactions: 2000, accounts: 40, seed: 1 });
@@ -17,14 +18,10 @@ const nodes = [];
 let etcd = null;
 
 async function serve(name, how) {
-    const [http, p2p, raft] = await freePorts(3);
-    const node = new JsonProcess(options.otento, ['--datadir', join(dir, name), '--genesis', join(dir, 'genesis.json'),
-        '--http', '--http.port', String(http), '--port', String(p2p),
-        '--raftport', String(raft), '--listen.addr', '127.0.0.1', '--raftblocktime', '20',
-            '--txpool.accountqueue', '100000', ...how]);
-    node.rpc = `http://127.0.0.1:${http}`;
+    const node = new NodeProcess(options.otento, join(dir, name), await freePorts(3));
     nodes.push(node);
-    await until(`${name} is ready`, () => fetch(`${node.rpc}/readyz`).then((answer) => answer.ok));
+    node.start('--genesis', join(dir, 'genesis.json'), '--raftblocktime', '20', '--txpool.accountqueue', '100000', ...how);
+    await node.waitUntilReady();
     return node.rpc;
 }
 
@@ -66,10 +63,10 @@ async function certify() {
 
 await suite('the same load under Raft and under etcd', async () => {
     onFailure(() => {
-        for (const node of nodes) console.error(`\n${node.stderr.split('\n').slice(-12).join('\n')}`);
+        for (const node of nodes) console.error(`\n${node.log.split('\n').slice(-12).join('\n')}`);
     });
     teardown(() => {
-        for (const node of nodes) node.child.kill('SIGKILL');
+        for (const node of nodes) node.signal('SIGKILL');
         etcd?.end();
         removeFolder(dir);
     });

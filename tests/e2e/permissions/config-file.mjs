@@ -1,17 +1,17 @@
 // A chain from GoQuorum keeps enforcing the permission contracts that permission-config.json names, from qip714Block
 // on. Otento's contracts stand in for GoQuorum's here, because they have the same storage layout.
-import { spawn } from 'node:child_process';
-import { mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Wallet } from 'ethers';
-import { call, check, freePorts, parseOptions, run, removeFolder, until } from '../support/lib.mjs';
+import { call, check, freePorts, parseOptions, run, removeFolder } from '../support/lib.mjs';
+import { NodeProcess } from '../support/node-process.mjs';
 import { onFailure, step, suite, teardown } from '../support/suite.mjs';
 
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-permission-config-'));
-const [http, p2p, raft] = await freePorts(3);
-const rpc = `http://127.0.0.1:${http}`;
+const node = new NodeProcess(options.otento, join(dir, 'node'), await freePorts(3));
+const { rpc } = node;
 const [admin, stranger] = [Wallet.createRandom(), Wallet.createRandom()];
 const FIRST_WITH_PERMISSIONS = 3;
 const otento = async (...words) => {
@@ -20,16 +20,11 @@ const otento = async (...words) => {
     return stdout;
 };
 
-let node = null;
-const start = async (...flags) => {
-    const log = openSync(join(dir, 'otento.log'), 'a');
-    node = spawn(options.otento, ['--datadir', join(dir, 'node'), '--bootstrap-expect', '1',
-        '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
-        '--http', '--http.port', http, '--http.api', 'eth,personal,quorumPermission', '--allow-insecure-unlock',
-            '--lightkdf', ...flags].map(String), { stdio: ['ignore', log, log] });
-    await until('the node is ready', async () => (await fetch(`${rpc}/readyz`)).ok);
+const start = (...flags) => {
+    node.start('--bootstrap-expect', '1', '--http.api', 'eth,personal,quorumPermission', '--allow-insecure-unlock',
+        '--lightkdf', ...flags);
+    return node.waitUntilReady();
 };
-const stop = () => new Promise((done) => { node.on('exit', done); node.kill('SIGTERM'); });
 const ACTS = { transfer: { to: admin.address }, deploy: { data: '0x00' }, call: { to: admin.address, data: '0x01' } };
 const FIRST_MODEL = [[], ['transfer', 'call'], ['transfer', 'deploy', 'call'], ['transfer', 'deploy', 'call']];
 const send = async (wallet, act = 'transfer') => {
@@ -44,9 +39,9 @@ const refused = async (wallet = stranger, act = 'transfer') => {
 };
 
 await suite('permission-config.json on a chain from GoQuorum', async () => {
-    onFailure(() => console.error(readFileSync(join(dir, 'otento.log'), 'utf8').slice(-3000)));
+    onFailure(() => console.error(node.log));
     teardown((failed) => {
-        node?.kill('SIGKILL');
+        node.signal('SIGKILL');
         if (failed) console.error(`kept ${dir}`);
         else removeFolder(dir);
     });
@@ -77,14 +72,14 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
             check(await send(stranger) === number, 'any account may send before qip714Block');
         }
         await refused();
-        await stop();
+        await node.stop();
     });
 
     step('permissions still apply after a restart', async () => {
         await start('--permissioned');
         await refused();
         check(await send(admin) === FIRST_WITH_PERMISSIONS, 'the administrator can send');
-        await stop();
+        await node.stop();
     });
 
     step('the access levels of model v1 allow what they allow in GoQuorum', async () => {
@@ -98,6 +93,6 @@ await suite('permission-config.json on a chain from GoQuorum', async () => {
             await call(rpc, 'quorumPermission_addAccountToOrg', [holder.address, 'ACME', `ROLE${access}`]);
             for (const act of Object.keys(ACTS)) await (acts.includes(act) ? send(holder, act) : refused(holder, act));
         }
-        await stop();
+        await node.stop();
     });
 });

@@ -1,12 +1,12 @@
 // Deploys and initializes GoQuorum's own permission contracts, in both models. Otento must read them, enforce their
 // roles, and change them through the quorumPermission API.
-import { spawn } from 'node:child_process';
-import { mkdtempSync, openSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interface, Wallet, getCreateAddress } from 'ethers';
-import { call, check, freePorts, parseOptions, run, removeFolder, until } from '../support/lib.mjs';
+import { call, check, freePorts, parseOptions, run, removeFolder } from '../support/lib.mjs';
+import { NodeProcess } from '../support/node-process.mjs';
 import { onFailure, step, suite, teardown } from '../support/suite.mjs';
 
 const require = createRequire(new URL('../goquorum/package.json', import.meta.url));
@@ -34,20 +34,14 @@ function compile(model) {
 
 async function tryModel(model) {
     const dir = mkdtempSync(join(tmpdir(), `otento-permission-${model}-`));
-    const [http, p2p, raft] = await freePorts(3);
-    const rpc = `http://127.0.0.1:${http}`;
+    const node = new NodeProcess(options.otento, join(dir, 'node'), await freePorts(3));
+    const { rpc, p2pPort: p2p, raftPort: raft } = node;
     const guardian = Wallet.createRandom();
-    let node;
-    const start = async (...flags) => {
-        const log = openSync(join(dir, 'otento.log'), 'a');
-        node = spawn(options.otento, ['--datadir', join(dir, 'node'), '--bootstrap-expect', '1',
-            '--listen.addr', '127.0.0.1', '--port', p2p, '--raftport', raft,
-            '--raftblocktime', '1', '--http', '--http.port', http, '--http.api', 'eth,personal,quorumPermission',
-                '--allow-insecure-unlock', '--lightkdf', ...flags].map(String),
-        { stdio: ['ignore', log, log] });
-        await until('the node is ready', async () => (await fetch(`${rpc}/readyz`)).ok);
+    const start = (...flags) => {
+        node.start('--bootstrap-expect', '1', '--raftblocktime', '1', '--http.api', 'eth,personal,quorumPermission',
+            '--allow-insecure-unlock', '--lightkdf', ...flags);
+        return node.waitUntilReady();
     };
-    const stop = () => new Promise((done) => { node.on('exit', done); node.kill('SIGTERM'); });
     const send = async (wallet, tx) => {
         const nonce = Number(await call(rpc, 'eth_getTransactionCount', [wallet.address, 'pending']));
         const raw = await wallet.signTransaction({ chainId: 1337, type: 0, gasPrice: 0, gasLimit: 20_000_000, nonce,
@@ -57,9 +51,9 @@ async function tryModel(model) {
         return getCreateAddress({ from: wallet.address, nonce });
     };
     const permission = (method, ...words) => call(rpc, `quorumPermission_${method}`, words, 30_000);
-    onFailure(() => console.error(readFileSync(join(dir, 'otento.log'), 'utf8').slice(-2000)));
+    onFailure(() => console.error(node.log.slice(-2000)));
     teardown(() => {
-        node?.kill('SIGKILL');
+        node.signal('SIGKILL');
         removeFolder(dir);
     });
     const forks = Object.fromEntries(['homestead', 'eip150', 'eip155', 'eip158',
@@ -99,7 +93,7 @@ async function tryModel(model) {
         await (model === 'v1' ? boot('addAdminNode', enode) : boot('addAdminNode', key, '127.0.0.1', p2p, raft));
         await boot('addAdminAccount', guardian.address);
         await boot('updateNetworkBootStatus');
-        await stop();
+        await node.stop();
     });
 
     step('the node reads the organisation, account, role and node from the contracts', async () => {
@@ -152,7 +146,7 @@ async function tryModel(model) {
         await permission('updateAccountStatus', 'ADMINORG', clerk.address, 1);
         check(await found('acctList', 'acctId', clerk.address.toLowerCase()) === 4 && !await may(clerk, { to }),
             'the account is suspended');
-        await stop();
+        await node.stop();
     });
 }
 

@@ -5,14 +5,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ContractFactory, JsonRpcProvider, Network, Wallet, encodeBytes32String as named, id } from 'ethers';
 import { compileCoin } from '../../../contracts/compile.mjs';
-import { JsonProcess, check, freePorts, parseOptions, run, until } from '../support/lib.mjs';
+import { check, freePorts, parseOptions, run } from '../support/lib.mjs';
+import { NodeProcess } from '../support/node-process.mjs';
 import { onFailure, step, suite, teardown } from '../support/suite.mjs';
 
 const TIMESTAMP = 0x42;
 const PUSH = [0x60, 0x7f];
 const options = parseOptions({});
 const dir = mkdtempSync(join(tmpdir(), 'otento-coin-'));
-const [http, p2p, raft] = await freePorts(3);
 const people = Array.from({ length: 4 }, () => Wallet.createRandom());
 
 /** Checks that a call reverts with the contract's custom error `error`. */
@@ -37,20 +37,16 @@ const genesis = JSON.parse((await run(options.otento, ['genesis'])).stdout);
 genesis.config = { chainId: genesis.config.chainId, homesteadBlock: 0, eip150Block: 0, eip155Block: 0, eip158Block: 0,
     byzantiumBlock: 0, isQuorum: true, txnSizeLimit: 64, maxCodeSizeConfig: [{ block: 0, size: 32 }] };
 writeFileSync(join(dir, 'genesis.json'), JSON.stringify(genesis));
-const node = new JsonProcess(options.otento, ['--datadir', join(dir, 'data'), '--genesis', join(dir, 'genesis.json'),
-    '--bootstrap-expect', '1', '--http', '--http.port', String(http),
-    '--port', String(p2p), '--raftport', String(raft), '--listen.addr', '127.0.0.1', '--raftblocktime', '10',
-        '--http.seconds']);
-const url = `http://127.0.0.1:${http}`;
+const node = new NodeProcess(options.otento, join(dir, 'data'), await freePorts(3));
+node.start('--genesis', join(dir, 'genesis.json'), '--bootstrap-expect', '1', '--raftblocktime', '10', '--http.seconds');
 await suite('the coin contract', async () => {
-    onFailure(() => console.error(node.stderr.slice(-2000)));
+    onFailure(() => console.error(node.log.slice(-2000)));
     teardown(async () => {
-        node.child.kill('SIGTERM');
-        await node.ended;
+        await node.stop();
         rmSync(dir, { recursive: true, force: true });
     });
-    await until('the node is ready', () => fetch(`${url}/readyz`).then((answer) => answer.ok));
-    const provider = new JsonRpcProvider(url, Network.from(Number(genesis.config.chainId)),
+    await node.waitUntilReady();
+    const provider = new JsonRpcProvider(node.rpc, Network.from(Number(genesis.config.chainId)),
         { staticNetwork: true, pollingInterval: 20, cacheTimeout: -1 });
     const [office, emi, juri, stranger] = people.map((one) => one.connect(provider));
     const { abi, bytecode } = compileCoin();

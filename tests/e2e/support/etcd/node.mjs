@@ -1,30 +1,24 @@
 // Nodes that order their blocks through etcd, and clients that send payments to them.
 import { join } from 'node:path';
-import { JsonProcess, call, freePorts, sleep, within } from '../lib.mjs';
+import { call, freePorts, sleep } from '../lib.mjs';
+import { NodeProcess } from '../node-process.mjs';
 
 export const RECIPIENT = `0x${'77'.repeat(20)}`;
 
 /** A node that reads `genesis.json` from the parent folder of its data directory. */
-export class Node {
+export class EtcdOrderedNode extends NodeProcess {
+    /** The log of the earlier runs. In this class, `log` holds only the latest run. */
+    previousLog = '';
+
     static async make(otento, dir, name) {
-        const ports = await freePorts(3);
-        return Object.assign(new Node(), { otento, name, ports, dir, datadir: join(dir, name),
-            rpc: `http://127.0.0.1:${ports[0]}`, previousLog: '' });
+        return Object.assign(new EtcdOrderedNode(otento, join(dir, name), await freePorts(3)), { name, dir });
     }
     start(...flags) {
-        this.process = new JsonProcess(this.otento,
-            ['--datadir', this.datadir, '--genesis', join(this.dir, 'genesis.json'), '--http',
-            '--http.port', String(this.ports[0]), '--http.api', 'eth,net,web3,raft,otento',
-            '--port', String(this.ports[1]), '--raftport', String(this.ports[2]), '--listen.addr', '127.0.0.1',
-                '--raftblocktime', '50', ...flags]);
+        this.previousLog += this.log;
+        this.log = '';
+        super.start('--genesis', join(this.dir, 'genesis.json'), '--http.api', 'eth,net,web3,raft,otento',
+            '--raftblocktime', '50', ...flags);
     }
-    async kill(signal = 'SIGKILL') {
-        this.process.child.kill(signal);
-        await this.process.ended;
-        this.previousLog += this.process.stderr;
-    }
-    ready() { return within(5000, (signal) => fetch(`${this.rpc}/readyz`, { signal }))
-        .then((answer) => answer.ok, () => false); }
     role() { return call(this.rpc, 'raft_role').catch(() => ''); }
     balance(address) { return call(this.rpc, 'eth_getBalance', [address, 'latest']).then(Number); }
 }
