@@ -54,7 +54,8 @@ constexpr std::string_view DUE_SWEEP = R"(, s.merged_ms
     WHERE s.due_ms <= $1 ORDER BY s.due_ms LIMIT 1)";
 
 constexpr std::string_view COUNT_OWN_PAYMENTS = R"(
-    SELECT count(*) AS payments, count(CASE WHEN state = 'sending' THEN 1 END) AS pending FROM payments WHERE person = $1)";
+    SELECT count(*) AS payments, count(CASE WHEN state = 'sending' THEN 1 END) AS pending
+           FROM payments WHERE person = $1)";
 
 Outcome<void> sweep_duplicate(sql::Database& database, custody::Signer& signer, const Coin& coin,
                               const User& duplicate, const TransferableBalance& balance_of) {

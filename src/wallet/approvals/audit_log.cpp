@@ -27,7 +27,8 @@ constexpr std::string_view INSERT_AUDIT_EVENT = R"(
 
 // Events of earlier releases have no search text.
 constexpr std::string_view SELECT_AUDIT_EVENTS = R"(
-    SELECT d.id, p.name AS admin_name, p.email AS admin_email, d.deed, d.message, d.at_ms, d.action, d.target, d.amount, d.recipients,
+    SELECT d.id, p.name AS admin_name, p.email AS admin_email, d.deed, d.message, d.at_ms,
+           d.action, d.target, d.amount, d.recipients,
            d.note, d.step, q.name AS proposer_name, t.name AS user_name, d.operations, t.email AS user_email
     FROM deeds d
     LEFT JOIN people p ON p.id = d.person

@@ -20,7 +20,8 @@ constexpr std::string_view INSERT_PROPOSAL = R"(
     VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10))";
 
 constexpr std::string_view SELECT_PROPOSALS = R"(
-    SELECT q.id, q.person, p.name AS proposer_name, q.kind, q.receiver, q.amount, q.recipients, q.note, r.name AS receiver_name,
+    SELECT q.id, q.person, p.name AS proposer_name, q.kind, q.receiver, q.amount, q.recipients,
+           q.note, r.name AS receiver_name,
            r.email, q.at_ms, q.description
     FROM proposals q
     LEFT JOIN people p ON p.id = q.person

@@ -24,8 +24,10 @@ constexpr std::string_view SELECT_PAGE = R"(
 constexpr std::string_view SELECT_ENTRIES = R"(
     SELECT e.block, e.position, e.kind, s.name AS from_name, r.name AS to_name, e.sender, e.amount,
            CASE WHEN p.category IN ('reward', 'reversal') THEN p.category ELSE e.category END AS category,
-           p.note, e.at_ms, e.receiver, s.id AS from_id, r.id AS to_id, p.id AS payment, e.tx, s.picture AS from_picture, r.picture AS to_picture,
-           s.email AS from_email, s.email_trusted AS from_trusted, r.email AS to_email, r.email_trusted AS to_trusted, l.post, m.outcome, v.state
+           p.note, e.at_ms, e.receiver, s.id AS from_id, r.id AS to_id, p.id AS payment, e.tx,
+           s.picture AS from_picture, r.picture AS to_picture,
+           s.email AS from_email, s.email_trusted AS from_trusted, r.email AS to_email,
+           r.email_trusted AS to_trusted, l.post, m.outcome, v.state
     FROM (SELECT * FROM ({}) pages ORDER BY block DESC, position DESC LIMIT $5) e
     LEFT JOIN people s ON s.address = e.sender
     LEFT JOIN people r ON r.address = e.receiver

@@ -22,7 +22,8 @@ constexpr std::string_view SELECT_CURSOR = R"(
 /// tells apart the entries of one transaction, which only other programs can cause.
 constexpr std::string_view SELECT_NEW_ENTRIES = R"(
     SELECT e.block, e.position, e.at_ms, e.tx, e.kind, e.sender, e.receiver, e.amount, e.category,
-           p.created_ms, p.note, p.category AS payment_category, (SELECT post FROM post_payments WHERE payment = p.id) AS post,
+           p.created_ms, p.note, p.category AS payment_category, (SELECT post
+           FROM post_payments WHERE payment = p.id) AS post,
            CASE WHEN p.id IS NULL THEN (
                SELECT count(*) FROM entries x
                WHERE x.block = e.block AND x.position < e.position AND x.tx = e.tx AND x.kind = e.kind)

@@ -1,5 +1,5 @@
 // Tests the stored side of the payment engine: migrations, batches, the index and recovery.
-// tests/e2e/wallet-recovery.mjs tests the same rules against a cluster.
+// tests/e2e/wallet/recovery.mjs tests the same rules against a cluster.
 #include <wallet/payments/index_store.hpp>
 #include <wallet/payments/recovery.hpp>
 #include <wallet/store/schema.hpp>

@@ -16,7 +16,8 @@ constexpr std::array<std::string_view, 6> REDEMPTION_STATUSES{"paying",    "fail
 // LEFT JOIN makes the database start with the redemptions.
 constexpr std::string_view SELECT_REDEMPTIONS = R"(
     SELECT {}, r.created_ms, r.id AS redemption, r.person, r.reward, r.reward_name, r.reward_emoji, r.price,
-           r.note, b.state AS burn_state, b.failure AS burn_failure, b.tx AS burn_tx, r.holds_item, m.state AS refund_state, m.failure AS refund_failure, m.tx AS refund_tx,
+           r.note, b.state AS burn_state, b.failure AS burn_failure, b.tx AS burn_tx, r.holds_item,
+           m.state AS refund_state, m.failure AS refund_failure, m.tx AS refund_tx,
            r.refund_attempts, r.refund_key, r.refunded_by, r.reason,
            (SELECT count(*) FROM lost_transactions l WHERE l.ref = r.refund_reference
                 AND l.sender = (SELECT address FROM people WHERE id = 'office')) AS lost_refunds,

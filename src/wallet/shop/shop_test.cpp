@@ -1,5 +1,5 @@
 // Tests the rules that need control over pending payments, the index or merged accounts.
-// tests/e2e/wallet-shop.mjs tests the rest against a ledger.
+// tests/e2e/wallet/shop.mjs tests the rest against a ledger.
 #include <wallet/shop/redemptions.hpp>
 
 #include <common/base/hex.hpp>

@@ -1,7 +1,7 @@
-// Measures a company's use of the wallet: importing employees, granting allowances and paying wages, then payments from many
-// users at a steady rate, each timed from request to "done". Three nodes, a load balancer and the wallet run on the same machine.
+// Measures a company's use of the wallet: importing employees, granting allowances and paying wages, then payments and posts
+// from many users at a steady rate, each timed from request to "done". Three nodes, a load balancer and the wallet run on the same machine.
 // Prints a table. These options add rows:
-//   --overload N   offers N payments per second and does not repeat those that are rejected
+//   --overload N   offers N payments per second, and then N posts, and does not repeat those that are rejected
 //   --pages N      repeats the payments at --perSecond while N pages are open
 //   --payroll      pays wages to all --people while the payments continue
 //   --entries N    adds N entries to the history, and then times each page and kind of payment
@@ -58,14 +58,20 @@ function processorTimes() {
     return out;
 }
 
-/** Sends payments at `perSecond` until `finished(count)`. With `retry`, a rejected payment is repeated after its Retry-After. */
-async function offerPayments(payers, perSecond, finished, retry = true) {
+/** The bodies of a payment and of a post, as the page sends them. */
+const BODIES = {
+    payments: (to) => ({ to, amount: '0.01' }),
+    posts: (to) => ({ to: [to], amount: '0.01', value: 'help', message: 'Thanks for the review' }),
+};
+
+/** Sends payments or posts at `perSecond` until `finished(count)`. With `retry`, a rejected one is repeated after its Retry-After. */
+async function offerPayments(payers, perSecond, finished, { retry = true, kind = 'payments' } = {}) {
     const [times, under] = [[], []];
     let rejections = 0;
     const pay = async (i, due) => {
-        const [key, body] = [`payment ${keys++}`, { to: payers[(i + 1) % payers.length].id, amount: '0.01' }];
+        const [key, body] = [`payment ${keys++}`, BODIES[kind](payers[(i + 1) % payers.length].id)];
         for (;;) {
-            const { status, retryAfter, text } = await send(payers[i % payers.length], '/api/payments', body, key);
+            const { status, retryAfter, text } = await send(payers[i % payers.length], `/api/${kind}`, body, key);
             if (status === 200 && text.includes('"state":"done"')) return times.push(performance.now() - due);
             if (status === 202) continue;
             if (!retryAfter) throw new Error(`a payment failed: ${text}`);
@@ -83,15 +89,15 @@ async function offerPayments(payers, perSecond, finished, retry = true) {
     }
     await Promise.all(under);
     const rate = times.length * 1000 / (performance.now() - began);
-    return { times, rejections, summary: `${rate.toFixed(1)} per second, ${latencies(times)}` };
+    return { times, rejections, rate, summary: `${rate.toFixed(1)} per second, ${latencies(times)}` };
 }
 
 /** Pays at --perSecond for --seconds, and prints the latency and the processor time. */
-async function measureSteadyRate(what, payers) {
+async function measureSteadyRate(what, payers, kind = 'payments') {
     const before = processorTimes();
-    const { times, summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds);
+    const { times, summary } = await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond * options.seconds, { kind });
     tell(what, summary);
-    tell('processor time per payment', Object.entries(processorTimes()).map(([part, ms]) => `${part} ${((ms - before[part]) / times.length).toFixed(2)} ms`).join(', '));
+    tell(`processor time per ${kind.slice(0, -1)}`, Object.entries(processorTimes()).map(([part, ms]) => `${part} ${((ms - before[part]) / times.length).toFixed(2)} ms`).join(', '));
 }
 
 /** Runs an administrator's operation, and prints the time until all of its payments are in a block. */
@@ -181,6 +187,7 @@ try {
     // The first payments are not measured, because they open connections and prepare statements.
     await offerPayments(payers, options.perSecond, (count) => count >= options.perSecond);
     await measureSteadyRate(`${options.perSecond * options.seconds} payments by ${payers.length} users, at ${options.perSecond} per second`, payers);
+    await measureSteadyRate('as many posts', payers, 'posts');
 
     if (options.pages) await measurePages(payers);
     if (options.overload) {
@@ -188,12 +195,16 @@ try {
         const probe = new Worker(new URL('rejection-probe.mjs', import.meta.url),
             { workerData: { hostname, port, cookie: payers[0].cookie, csrf: payers[0].csrf, to: payers[1].id } });
         await once(probe, 'message');
-        const { rejections, summary: accepted } = await offerPayments(payers, options.overload, (count) => count >= options.overload * options.seconds, false);
+        const overload = (kind) => offerPayments(payers, options.overload, (count) => count >= options.overload * options.seconds, { retry: false, kind });
+        const { rejections, rate, summary: accepted } = await overload('payments');
         tell(`${options.overload} payments per second offered`, accepted);
         probe.postMessage('stop');
         const [probed] = await once(probe, 'message');
         await probe.terminate();
         tell(`${rejections} of them rejected with Retry-After`, probed.length ? `${latencies(probed)} (sample of ${probed.length})` : '');
+        const posts = await overload('posts');
+        tell(`${options.overload} posts per second offered`, `${posts.summary}; ${(100 * posts.rate / rate).toFixed(0)}% of the payments' rate`);
+        if ((await admin.get('/api/admin/overview')).catchingUp) tell('the feed after those posts', 'still behind');
     }
     if (options.payroll) {
         let paid = false;
