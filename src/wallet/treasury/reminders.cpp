@@ -2,6 +2,7 @@
 
 #include <common/base/hex.hpp>
 #include <wallet/store/events.hpp>
+#include <wallet/users/company.hpp>
 
 #include <fmt/format.h>
 
@@ -9,9 +10,8 @@ namespace otento::treasury {
 namespace {
 
 constexpr uint64_t HOUR_MS = 3'600'000;
-/// How long before the end of a period the reminders are due: at 09:00 on its third day from last,
-/// which in a week is Friday.
-constexpr uint64_t REMINDER_LEAD_MS = (3 * 24 - 9) * HOUR_MS;
+/// Reminders are due at this hour. With the default of three days, a week's is on Friday.
+constexpr uint64_t REMINDER_HOUR = 9;
 /// A renewal that is more recent than this has just told the users when their allowance expires.
 constexpr uint64_t REMINDER_QUIET_MS = 24 * HOUR_MS;
 constexpr uint64_t REMINDER_CLAIM_MS = 15'000;
@@ -28,10 +28,12 @@ Outcome<std::optional<ReminderPage>> claim_reminder_page(sql::Database& database
     TRY(const sql::Row row,
         read_schedule_row(database, "s.reminded_day, s.reminded_person, s.reminding_ms"));
     const Schedule schedule = schedule_from_row(row, now_ms);
+    TRY(const users::Company company, users::read_company(database));
     const std::string cursor = row.text("reminded_person");
     const int64_t claimed_ms = row.number("reminding_ms");
     if (schedule.interval == Interval::off || schedule.is_due(now_ms) ||
-        now_ms + REMINDER_LEAD_MS < schedule.renews_ms ||
+        now_ms + company.reminder_days * 24 * HOUR_MS <
+            schedule.renews_ms + REMINDER_HOUR * HOUR_MS ||
         now_ms < schedule.renewed_ms + REMINDER_QUIET_MS ||
         row.number("reminded_day") == schedule.period.first_day ||
         !is_over(static_cast<uint64_t>(claimed_ms), REMINDER_CLAIM_MS, now_ms)) {

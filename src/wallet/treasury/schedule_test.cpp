@@ -4,6 +4,7 @@
 #include <wallet/treasury/error_codes.hpp>
 #include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/raises.hpp>
+#include <wallet/treasury/reminders.hpp>
 #include <wallet/treasury/renewal.hpp>
 #include <wallet/treasury/schedule_changes.hpp>
 #include <wallet/users/company.hpp>
@@ -68,6 +69,22 @@ TEST_F(ScheduleTest, a_later_time_zone_does_not_repeat_a_renewal) {
     run_at(tokyo_march_ms + ONE_HOUR_MS);
     run_at(pacific_march_ms + ONE_HOUR_MS);
     EXPECT_EQ(periods(), 1);
+}
+
+TEST_F(ScheduleTest, reminds_at_nine_on_the_day_that_the_company_has_chosen) {
+    const cctz::time_zone utc = cctz::utc_time_zone();
+    ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
+    run_at(midnight_ms(20990301, utc));
+    const auto reminds = [&](uint64_t days, Day day, uint64_t hour) {
+        EXPECT_TRUE(users::write_company(*database, {.reminder_days = days}));
+        return claim_reminder_page(*database, midnight_ms(day, utc) + hour * ONE_HOUR_MS)
+            ->has_value();
+    };
+    EXPECT_FALSE(reminds(7, 20990325, 8));
+    EXPECT_TRUE(reminds(7, 20990325, 9));
+    EXPECT_FALSE(reminds(users::Company{}.reminder_days, 20990329, 8));
+    EXPECT_TRUE(reminds(users::Company{}.reminder_days, 20990329, 9));
+    EXPECT_FALSE(reminds(0, 20990331, 23));
 }
 
 TEST_F(ScheduleTest, an_earlier_time_zone_does_not_renew_at_once) {

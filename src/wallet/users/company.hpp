@@ -30,6 +30,7 @@ struct Company {
     std::string time_zone = "UTC";
     std::string leaver_balance = "keep";
     uint64_t leaver_grace_days = 30;
+    uint64_t reminder_days = 3;
 
     /// Sets the member that SETTINGS has under this name, if there is one.
     void set(std::string_view name, const std::string& value);
@@ -77,6 +78,10 @@ inline constexpr Setting SETTINGS[] = {
      .number = &Company::leaver_grace_days,
      .max = 3'650,
      .column = "leaver_grace_days"},
+    {.name = "reminderDays",
+     .description = "How many days before an allowance expires users are reminded; 0 for never",
+     .number = &Company::reminder_days,
+     .max = 14},
 };
 
 /// Formats a time in Unix milliseconds as strftime() does.
