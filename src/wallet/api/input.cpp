@@ -1,6 +1,7 @@
 #include <wallet/api/input.hpp>
 
 #include <common/jsonrpc/response.hpp>
+#include <common/jsonrpc/writer.hpp>
 #include <wallet/api/login.hpp>
 #include <wallet/money/amount.hpp>
 #include <wallet/users/user_text.hpp>
@@ -44,6 +45,19 @@ FieldValues read_form(const std::string& body, std::span<const Field> fields) {
     return out;
 }
 
+/// Writes an object, in which every value that is not an object becomes its text.
+void write_texts(jsonrpc::Writer& out, jsonrpc::Value value) {
+    if (!value.is_object()) {
+        out.string(value.text());
+        return;
+    }
+    out.begin_object();
+    for (auto member = value.begin(); member != value.end(); ++member) {
+        write_texts(out.key(member.key()), *member);
+    }
+    out.end_object();
+}
+
 Outcome<std::vector<std::string>> read_member(const Field& field, jsonrpc::Value member) {
     if (field.is_list() != member.is_array() || member.is_object()) {
         return fail(INVALID_REQUEST, field.is_list() ? msg::field_not_array({.name = field.name})
@@ -57,7 +71,9 @@ Outcome<std::vector<std::string>> read_member(const Field& field, jsonrpc::Value
         if (element.is_object() ? field.type != Type::objects : !element.is_string()) {
             return fail(INVALID_REQUEST, msg::field_not_strings({.name = field.name}));
         }
-        out.emplace_back(element.is_object() ? element.raw() : element.text());
+        jsonrpc::Writer json;
+        write_texts(json, element);
+        out.emplace_back(element.is_object() ? json.view() : element.text());
     }
     return out;
 }

@@ -89,6 +89,7 @@ class Output {
     /// Returns the schema of a type.
     template <typename T>
     [[nodiscard]] std::string schema() {
+        json_ = {};
         json_.begin_object();
         put(T{});
         return json_.end_object().take();

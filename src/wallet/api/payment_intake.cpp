@@ -208,7 +208,10 @@ std::vector<PaymentIntake::Incoming> PaymentIntake::store(std::span<const Incomi
         } else if (source == Source::index && !orders[i].balance &&
                    (result.error().code == INSUFFICIENT_FUNDS ||
                     result.error().code == ALLOWANCE_EXCEEDED)) {
-            unfunded.push_back(batch[i]);
+            unfunded.emplace_back(batch[i]).first_error = result.error();
+        } else if (batch[i].first_error && result.error().code == ALLOWANCE_EXCEEDED) {
+            // Only the index's block gives the exact amount that is left.
+            finish(batch[i].done, Err(*batch[i].first_error));
         } else {
             finish(batch[i].done, result);
         }

@@ -78,6 +78,7 @@ class PaymentIntake {
         std::optional<payments::PostTerms> post{};
         Done done{};
         uint64_t wait_ms = PAYMENT_WAIT_MS;
+        std::optional<Error> first_error{};  ///< Why the funds in the index were not enough.
     };
     struct Waiter {
         payments::Accepted accepted{};

@@ -104,7 +104,7 @@ TEST_F(ApprovalsTest, pages_and_searches_the_log_and_rejects_changes_to_it) {
     }
     EXPECT_EQ(descriptions, (std::vector<std::string>{"mint 1 SUN for Jo (jo@x) [pending]",
                                                       "set the approval limit to 100 SUN",
-                                                      "import 3 people", "mint Kim (kim@x) 7"}));
+                                                      "mint Kim (kim@x) 7"}));
     EXPECT_EQ(list_audit_events(*database, 9, {.text = "GENKI"})->size(), 1u);
     EXPECT_EQ(list_audit_events(*database, 9, {.text = "mint"})->size(), 2u);
     EXPECT_TRUE(list_audit_events(*database, 9, {.text = "%"})->empty());

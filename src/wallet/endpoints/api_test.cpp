@@ -306,6 +306,23 @@ TEST_F(ApiTest, reads_fields_strictly) {
     EXPECT_EQ(send({}, "/api/chat", "ssl_check=1&token=x").status, 200u);
 }
 
+TEST_F(ApiTest, takes_company_values_as_objects_or_as_text_with_tabs) {
+    const auto response =
+        send(admin, "/api/admin/company",
+             R"({"values":[{"id":"a","name":"\"A\"","names":{"ja":"あ"}},"b\tB\tび"]})");
+    EXPECT_TRUE(response.body.contains(
+        R"("values":[{"id":"a","name":"\"A\"","names":{"ja":"あ"},"nameJa":"あ"},)"
+        R"({"id":"b","name":"B","names":{"ja":"び"},"nameJa":"び"}])"))
+        << response.body;
+}
+
+TEST_F(ApiTest, rejects_writes_on_the_connection_of_a_get) {
+    database->allow_writes(false);
+    EXPECT_TRUE(database->run("SELECT 1 FROM people"));
+    EXPECT_FALSE(database->run("UPDATE people SET name = ''"));
+    EXPECT_FALSE(database->begin());
+}
+
 TEST_F(ApiTest, says_when_more_users_follow) {
     const auto first = jsonrpc::parse(send(admin, "/api/admin/users?limit=1").body);
     const std::string next(jsonrpc::text_of(*first->root().begin(), "next"));

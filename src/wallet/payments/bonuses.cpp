@@ -8,6 +8,7 @@
 #include <wallet/store/events.hpp>
 
 #include <fmt/format.h>
+
 #include <deque>
 #include <map>
 #include <set>

@@ -23,6 +23,12 @@ class PayrollTest : public approvals::AdminFixture {
         run_queue();
         return submission->proposal_id;
     }
+    Outcome<approvals::Submission> approve(const User& admin, const std::string& id) {
+        const auto context = as(admin);
+        return approvals::approve_proposal(context, id, [&](const auto& record) {
+            return start_approved_payroll(context, record);
+        });
+    }
     void run_queue() {
         while (*pay_queued_lines(*database, signer, coin)) {
         }
@@ -141,12 +147,12 @@ TEST_F(PayrollTest, binds_an_approval_to_the_lines_that_were_proposed) {
     ASSERT_TRUE(approvals::set_approval_limit(as(aoi), 100));
     const std::string outdated = confirm(aoi, upload("jo@x,101"));
     const PayrollBatch batch = upload("jo@x,900");
-    EXPECT_EQ(approvals::approve_proposal(as(genki), outdated).error().code, PROPOSAL_NOT_FOUND);
+    EXPECT_EQ(approve(genki, outdated).error().code, PROPOSAL_NOT_FOUND);
     const std::string id = confirm(aoi, batch);
     EXPECT_EQ(confirm(genki, batch), id);
-    EXPECT_EQ(approvals::approve_proposal(as(aoi), id).error().code, SELF_APPROVAL);
+    EXPECT_EQ(approve(aoi, id).error().code, SELF_APPROVAL);
     EXPECT_EQ(report(), "proposed|2 ready changed");
-    ASSERT_TRUE(approvals::approve_proposal(as(genki), id));
+    ASSERT_TRUE(approve(genki, id));
     run_queue();
     settle("paused");
     EXPECT_EQ(confirm(aoi, batch), "") << "the approval covers a retry";
@@ -161,7 +167,7 @@ TEST_F(PayrollTest, does_not_approve_a_line_that_became_due_after_the_proposal) 
     const std::string id = confirm(aoi, upload("jo@x,1000000\nkim@x,101"));
     EXPECT_EQ((*approvals::find_proposal(*database, id))->action.amount, uint256(101));
     settle("paused");
-    EXPECT_EQ(approvals::approve_proposal(as(genki), id).error().code, PAYROLL_CHANGED);
+    EXPECT_EQ(approve(genki, id).error().code, PAYROLL_CHANGED);
 }
 
 TEST_F(PayrollTest, continues_a_payroll_that_a_release_without_batches_has_started) {

@@ -96,6 +96,7 @@ TEST_F(ShopTest, does_not_refund_a_payment_that_failed_after_a_ledger_restore) {
     ASSERT_EQ(settle_redemption(services(), id)->status(), RedemptionStatus::open);
     ASSERT_TRUE(database->run("UPDATE payments SET state = 'failed'"));
     EXPECT_EQ(refund(id).error().code, REDEMPTION_STATUS_CONFLICT);
+    ASSERT_TRUE(settle_redemptions(services(), find_restored_redemptions(*database).value()));
     EXPECT_TRUE(list_redemptions(*database, RedemptionStatus::open, {})->items.empty());
     EXPECT_NE(read_redemption(*database, id)->refunded_ms, 0);
     EXPECT_EQ(stock(), 5);

@@ -1,5 +1,6 @@
 #include <wallet/social/post_index.hpp>
 
+#include <wallet/payments/entries.hpp>
 #include <wallet/payments/index_store.hpp>
 #include <wallet/social/statistics.hpp>
 #include <wallet/social/testing/social_fixture.hpp>

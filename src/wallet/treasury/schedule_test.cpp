@@ -2,6 +2,7 @@
 
 #include <wallet/approvals/testing/admin_fixture.hpp>
 #include <wallet/treasury/error_codes.hpp>
+#include <wallet/treasury/feature.hpp>
 #include <wallet/treasury/grants.hpp>
 #include <wallet/treasury/raises.hpp>
 #include <wallet/treasury/reminders.hpp>
@@ -128,6 +129,7 @@ TEST_F(ScheduleTest, a_failed_renewal_and_a_failed_grant_are_reported_and_repeat
 }
 
 TEST_F(ScheduleTest, a_queued_grant_does_not_replace_a_manual_allowance) {
+    static_cast<void>(feature());  // It adds the module's listeners.
     ASSERT_TRUE(change_schedule(as(aoi), Interval::monthly, uint256(10)));
     ASSERT_TRUE(advance_allowances({*database, signer, coin, tokyo_march_ms}));
     ASSERT_TRUE(approvals::grant_allowances(as(aoi, "manual"), {{jo.id}}, "50"));

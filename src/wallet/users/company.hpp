@@ -1,12 +1,12 @@
 // The company's settings, which administrators change on the settings page.
 #pragma once
 
-#include <map>
 #include <wallet/messages/language.hpp>
 #include <wallet/store/metadata.hpp>
 
 #include <cctz/time_zone.h>
 
+#include <map>
 #include <vector>
 
 namespace otento::users {
