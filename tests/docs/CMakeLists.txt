@@ -9,4 +9,5 @@ add_test(NAME docs.reference COMMAND ${NODE_PROGRAM} ${CMAKE_CURRENT_SOURCE_DIR}
 set_tests_properties(docs.tutorial docs.alerts docs.reference PROPERTIES
   LABELS docs TIMEOUT ${timeout} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 set_tests_properties(docs.tutorial PROPERTIES REQUIRED_FILES $<TARGET_FILE:otento-fleet>)
+set_tests_properties(docs.reference PROPERTIES REQUIRED_FILES "$<TARGET_FILE:otento-fleet>;$<TARGET_FILE:otento-wallet>")
 set_property(TEST docs.reference APPEND PROPERTY LABELS quick)

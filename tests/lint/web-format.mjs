@@ -16,13 +16,13 @@ const options = {
 };
 
 /**
- * Returns the source files at or below `path`, leaving out installed packages.
+ * Returns the source files at or below `path`, leaving out installed packages and generated files.
  *
  * @param {string} path
  * @returns {string[]}
  */
 function sourcesIn(path) {
-    if (basename(path) === 'node_modules') {
+    if (basename(path) === 'node_modules' || basename(path).includes('.generated.')) {
         return [];
     }
     if (statSync(path).isDirectory()) {

@@ -1,5 +1,5 @@
-// Generates the reference pages from the programs and their sources. Without --write it fails if a page in docs/reference differs.
-// usage: main.mjs --otento PROGRAM --manual PROGRAM [--write]
+// Generates the reference pages and the wallet's API files from the programs and their sources. Without --write it fails if a file differs.
+// usage: main.mjs --otento PROGRAM (--manual PROGRAM | --wallet-only) [--write]
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,25 +9,27 @@ import { genesisPage } from './genesis.mjs';
 import { limitsPage } from './limits.mjs';
 import { ROOT } from './markdown.mjs';
 import { runningNodePages } from './running-node.mjs';
+import { walletFiles } from './wallet-api.mjs';
 
-const { otento, manual, write } = parseArgs({
-    options: { otento: { type: 'string' }, manual: { type: 'string' }, write: { type: 'boolean' } } }).values;
-if (!otento || !manual) throw new Error('--otento and --manual are required');
+const { otento, manual, write, 'wallet-only': walletOnly } = parseArgs({ options: {
+    otento: { type: 'string' }, manual: { type: 'string' }, write: { type: 'boolean' }, 'wallet-only': { type: 'boolean' } } }).values;
+if (!otento || !(manual || walletOnly)) throw new Error('--otento and either --manual or --wallet-only are required');
 
-const pages = {
+const pages = walletOnly ? {} : {
     ...flagPages(manual),
     'genesis.md': genesisPage(),
     'error-codes.md': errorCodesPage(),
     'limits.md': limitsPage(),
     ...await runningNodePages(otento),
 };
-for (const [name, text] of Object.entries(pages)) {
-    const path = join(ROOT, 'docs/reference', name);
+const files = [...Object.entries(pages).map(([name, text]) => [`docs/reference/${name}`, text]), ...Object.entries(await walletFiles(otento))];
+for (const [name, text] of files) {
+    const path = join(ROOT, name);
     if (write) writeFileSync(path, text);
     const stored = (existsSync(path) ? readFileSync(path, 'utf8') : '').split('\n');
     const lines = text.split('\n');
     const current = stored.join('\n') === text;
-    console.log(`docs/reference/${name}: ${current ? 'up to date' : 'out of date; run scripts/reference'}`);
+    console.log(`${name}: ${current ? 'up to date' : 'out of date; run scripts/reference'}`);
     if (!current) {
         const index = lines.findIndex((line, i) => line !== stored[i]);
         if (index >= 0) console.log(`  line ${index + 1} should be: ${lines[index]}`);

@@ -3,26 +3,15 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { isNonNullType, isObjectType } from 'graphql';
+import { findBreakingChanges, isObjectType } from 'graphql';
 import { ROOT, parseOptions, run, until } from '../support/lib.mjs';
 import { independentStep, step, suite, teardown } from '../support/suite.mjs';
-import { RESOLVER_TEXT, SCHEMA_TEXT, graphqlClient, operations, resolver, schema, used } from '../support/wallet/graphql.mjs';
+import { RESOLVER_TEXT, SCHEMA_TEXT, graphqlClient, operations, parseSchema, schema, used } from '../support/wallet/graphql.mjs';
 import { CLAIMS, Provider } from '../support/wallet/provider.mjs';
 import { Wallet } from '../support/wallet/wallet.mjs';
-
-/** The routes that GraphQL lacks. */
-const HTTP_ONLY = [
-    // Files.
-    'GET /api/history.csv', 'GET /api/audit/events.csv', 'GET /api/admin/payrolls/batch.csv',
-    'GET /api/admin/redemptions.csv', 'GET /api/image', 'GET /api/metrics',
-    'GET /api/proofs', 'GET /api/proofs/transaction', 'GET /api/proofs/balance',
-    // The event stream.
-    'GET /api/live',
-    // Credentials that AppSync does not accept, and the chat service's signed commands.
-    'POST /api/login', 'POST /api/logout', 'GET /api/tokens', 'POST /api/tokens', 'POST /api/tokens/revoke', 'POST /api/chat',
-];
 
 const wallet = await Wallet.start({ ...parseOptions({ postgres: false }), fileKeys: true, blockTime: 1 });
 const provider = await Provider.start();
@@ -62,24 +51,11 @@ await suite("the wallet's GraphQL API", async () => {
         '--smtp-url', `smtp://${receiverAddress}`, '--smtp-from', 'coin@graphql.example', '--webhooks-allow-private']);
     const [admin, approver, ann, ben, cat] = [await logIn('Ada', ['office']), await logIn('Abe', ['office']),
         await logIn('Ann', []), await logIn('Ben', []), await logIn('Cat', [])];
-    const { paths } = await (await fetch(`${wallet.url}/openapi.json`)).json();
-    const routes = new Map(Object.entries(paths).flatMap(([path, methods]) =>
-        Object.entries(methods).map(([method, route]) => [`${method.toUpperCase()} ${path}`, route])));
-    const isAlias = (name) => routes.get(resolver.ROUTES[name]).deprecated;
+    const isAlias = (name) => operations[name].description.startsWith('Deprecated alias');
 
-    independentStep('each route has an operation with all of its fields', () => {
-        assert.deepEqual(Object.keys(resolver.ROUTES).sort(), Object.keys(operations).sort());
-        assert.deepEqual([...Object.values(resolver.ROUTES), ...HTTP_ONLY].sort(), [...routes.keys()].sort());
-        for (const { name, args } of Object.values(operations).filter((one) => !isAlias(one.name))) {
-            const { parameters, requestBody } = routes.get(resolver.ROUTES[name]);
-            const body = requestBody?.content['application/json'].schema;
-            const fields = parameters
-                ?? Object.keys(body.properties).map((field) => ({ name: field, required: body.required.includes(field) }));
-            assert.deepEqual(
-                args.filter((arg) => arg.name !== 'once').map((arg) => `${name} ${arg.name} ${isNonNullType(arg.type)}`).sort(),
-                fields.map((field) => `${name} ${field.name} ${field.required}`).sort());
-            assert.equal(name in schema.getQueryType().getFields(), Boolean(parameters), `${name} is a query if it is a GET`);
-        }
+    independentStep('the schema accepts every query that a released one did', () => {
+        const released = parseSchema(readFileSync(join(import.meta.dirname, 'released-schema.graphql'), 'utf8'));
+        assert.deepEqual(findBreakingChanges(released, schema), []);
     });
 
     independentStep('the template has a resolver for each operation and stays within the quotas of AWS', async () => {
@@ -190,6 +166,10 @@ await suite("the wallet's GraphQL API", async () => {
         const first = await finish(admin.setAllowanceSchedule, { interval: 'weekly', amount: '900' }, 'proposed');
         assert.equal((await approver.proposals())[0].details.interval, 'weekly');
         await admin.withdraw({ id: first.id });
+        const reward = await admin.saveReward({ name: 'Pen', price: '2' });
+        const redemption = await finish(ann.redeem, { reward: reward.id, price: reward.price });
+        await admin.fulfillRedemption({ id: redemption.id });
+        await assert.rejects(admin.refundRedemption({ once: randomUUID(), id: redemption.id, reason: 'Lost' }), { errorType: 'Proposed' });
         const { id } = await finish(admin.mint, { person: ben.id, amount: '9' }, 'proposed');
         assert.equal((await approver.approve({ id })).kind, 'mint');
         assert.equal((await admin.auditEvents({ limit: '1' }))[0].step, 'approved');

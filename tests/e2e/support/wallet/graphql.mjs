@@ -19,9 +19,10 @@ const JSON_TYPES = { String: 'string', Boolean: 'boolean', Int: 'number', Float:
 
 export const SCHEMA_TEXT = read('schema.graphql');
 export const RESOLVER_TEXT = read('resolver.js');
-export const schema = buildSchema(BUILT_INS + SCHEMA_TEXT);
-export const resolver = await import(`data:text/javascript,${
-    encodeURIComponent(`${RESOLVER_TEXT.replace(/^import .*$/m, UTIL)}\nexport { ROUTES };\n//# sourceURL=resolver.js`)}`);
+export const parseSchema = (text) => buildSchema(BUILT_INS + text);
+export const schema = parseSchema(SCHEMA_TEXT);
+const resolver = await import(`data:text/javascript,${
+    encodeURIComponent(`${RESOLVER_TEXT.replace(/^import .*$/m, UTIL)}\n//# sourceURL=resolver.js`)}`);
 /** The queries and mutations by name. */
 export const operations = { ...schema.getQueryType().getFields(), ...schema.getMutationType().getFields() };
 /** The names of the operations that have succeeded and of the types that their responses have contained. */

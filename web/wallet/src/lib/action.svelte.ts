@@ -3,7 +3,7 @@ import { errorMessage, submitPayment } from './api';
 import { toast } from './feedback.svelte';
 import { t } from './i18n.svelte';
 import { refresh } from './session';
-import type { Payment } from './types';
+import type { Progress } from './types';
 
 export class Action {
     busy = $state(false);
@@ -33,7 +33,7 @@ export class Action {
     }
 
     /** Submits a request that moves coins. Returns the payment if it is done or proposed, or else undefined. */
-    pay<T extends Payment = Payment>(path: string, body: object) {
+    pay<T extends Progress = Progress>(path: string, body: object) {
         return this.run(async () => {
             const payment = await submitPayment<T>(path, body, (reason) => {
                 this.pending = `${t('payment.pending')} ${errorMessage(reason)}`;

@@ -1,7 +1,7 @@
 // The client for the wallet's API (see /openapi.json).
 import { language, t } from './i18n.svelte';
 import { wallet } from './state.svelte';
-import type { Payment } from './types';
+import type { Progress } from './types';
 
 export type Query = Record<string, string | number | undefined>;
 
@@ -94,7 +94,7 @@ const unsettledKeys = new Map<string, string>();
  * Submits a request that moves coins, and repeats it until its outcome is known. If an error ends that, submitting the
  * same request again uses the same idempotency key. `onPending` receives the reason for a delay.
  */
-export async function submitPayment<T extends Payment = Payment>(
+export async function submitPayment<T extends Progress = Progress>(
     path: string,
     body: object,
     onPending: (reason: string) => void = () => {},
@@ -111,7 +111,7 @@ export async function submitPayment<T extends Payment = Payment>(
                 unsettledKeys.delete(identity);
                 return payment;
             }
-            onPending(payment.failure);
+            onPending(payment.failure ?? '');
         } catch (error) {
             // The payment may or may not have been stored. The idempotency key makes a retry safe.
             if (!(error instanceof NetworkError) && !(error instanceof ApiError && error.retryable)) {

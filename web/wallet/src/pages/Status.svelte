@@ -5,21 +5,11 @@
     import { t } from '../lib/i18n.svelte';
     import { Resource } from '../lib/loading.svelte';
     import { wallet } from '../lib/state.svelte';
+    import type { Status } from '../lib/types';
     import Card from '../ui/Card.svelte';
     import Loaded from '../ui/Loaded.svelte';
     import Notice from '../ui/Notice.svelte';
     import PageHeader from '../ui/PageHeader.svelte';
-
-    interface Status {
-        ledger: boolean;
-        problem: string;
-        block: number;
-        waiting: number;
-        waitingMs: number;
-        waitingReason: string;
-        behind: boolean;
-        version: string;
-    }
 
     const POLL_MS = 2000;
     /** A payment normally takes a fraction of a second. */

@@ -4,6 +4,7 @@
     import { get } from '../../lib/api';
     import { formatDateTime, formatNumber } from '../../lib/format';
     import { PagedList } from '../../lib/loading.svelte';
+    import type { Rejection } from '../../lib/types';
     import Card from '../../ui/Card.svelte';
     import Empty from '../../ui/Empty.svelte';
     import List from '../../ui/List.svelte';
@@ -11,12 +12,6 @@
     import Table from '../parts/Table.svelte';
     import { t } from '../text';
 
-    interface Rejection {
-        what: string;
-        by: string;
-        count: number;
-        atMs: number;
-    }
     const PAGE_SIZE = 25;
     /** The API returns at most this many rows, all at once. */
     const ROWS_MAX = 500;

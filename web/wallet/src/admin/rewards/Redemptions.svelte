@@ -23,7 +23,6 @@
     import { approvalFor, ask, type Fact, type Plan } from '../plan.svelte';
     import { t } from '../text';
 
-    type Row = Redemption & { refundFailure: string };
     const FILTERS = ['open', 'fulfilled', 'refunded', 'all'] as const;
     const TONES = {
         paying: 'neutral',
@@ -35,18 +34,18 @@
     } as const;
 
     let filter = $state<(typeof FILTERS)[number]>('open');
-    let refunding = $state.raw<Row>();
+    let refunding = $state.raw<Redemption>();
     let reason = $state('');
     const redemptions = reloading(
-        paged<Row>('/api/admin/redemptions', () => ({ status: filter === 'all' ? '' : filter })),
+        paged<Redemption>('/api/admin/redemptions', () => ({ status: filter === 'all' ? '' : filter })),
     );
 
-    const factsOf = ({ user, reward, price }: Row): Fact[] => [
+    const factsOf = ({ user, reward, price }: Redemption): Fact[] => [
         [t('column.user'), user],
         [t('column.reward'), reward.name],
         [t('column.amount'), coins(price)],
     ];
-    const planFulfillment = (one: Row): Plan => ({
+    const planFulfillment = (one: Redemption): Plan => ({
         summary: t('fulfill.summary'),
         facts: [...factsOf(one), [t('redemption.note'), one.note]],
         button: t('fulfill.title'),
@@ -54,7 +53,7 @@
         body: { id: one.id },
         done: t('fulfill.done'),
     });
-    const planRefund = async (one: Row): Promise<Plan> => ({
+    const planRefund = async (one: Redemption): Promise<Plan> => ({
         summary: t('refund.summary'),
         facts: [...factsOf(one), [t('field.reason'), reason]],
         warning: one.status === 'fulfilled' ? t('refund.fulfilled') : '',

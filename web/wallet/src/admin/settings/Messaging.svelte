@@ -4,7 +4,7 @@
     import { get, post } from '../../lib/api';
     import { toast } from '../../lib/feedback.svelte';
     import { Resource } from '../../lib/loading.svelte';
-    import type { Payment } from '../../lib/types';
+    import type { TestEmail } from '../../lib/types';
     import ActionStatus from '../../ui/ActionStatus.svelte';
     import Badge from '../../ui/Badge.svelte';
     import Button from '../../ui/Button.svelte';
@@ -23,7 +23,7 @@
 
     const sendTest = () =>
         emailAction.run(async () => {
-            const { state, failure, to } = await post<Payment & { to: string }>('/api/admin/integrations/test-email');
+            const { state, failure, to } = await post<TestEmail>('/api/admin/integrations/test-email');
             if (state === 'failed') {
                 throw new Error(failure);
             }

@@ -42,7 +42,7 @@
     }
 
     async function add() {
-        values.push({ id: '', name: '', nameJa: '' });
+        values.push({ id: '', name: '', names: {}, nameJa: '' });
         await tick();
         form.querySelector<HTMLElement>('li:last-child input')?.focus();
     }

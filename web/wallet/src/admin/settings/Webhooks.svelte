@@ -27,7 +27,8 @@
     let form = $state<Subscription>({ url: '', events: [] });
     let secret = $state('');
 
-    const eventNames = ({ events }: Subscription) => formatList(events.map((event) => t(`event.${event}`)));
+    const eventNames = ({ events }: Subscription) =>
+        formatList(events.map((event) => t(`event.${event as (typeof EVENTS)[number]}`)));
     const factsOf = (one: Subscription): Fact[] => [
         [t('webhook.url'), one.url],
         [t('webhook.events'), eventNames(one)],

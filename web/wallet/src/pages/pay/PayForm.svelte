@@ -38,7 +38,7 @@
             return;
         }
         const body = { to: recipient.id, amount, ...(message ? { message } : {}) };
-        const payment = await action.pay<Payment & { amount: string }>('/api/payments', body);
+        const payment = await action.pay<Payment>('/api/payments', body);
         if (payment) {
             toast(t('pay.sent', { amount: coins(payment.amount), name: recipient.name }));
             [to, amount, message] = [[], '', ''];

@@ -8,7 +8,7 @@
     import Card from '../../ui/Card.svelte';
     import Choices from '../../ui/Choices.svelte';
 
-    const LANGUAGES: Language[] = ['en', 'ja'];
+    const LANGUAGES = ['en', 'ja'] as const;
 
     /** Changes the language of the pages, and that of the user's email and Slack messages. */
     function choose(next: Language) {

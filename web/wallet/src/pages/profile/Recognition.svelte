@@ -6,18 +6,12 @@
     import { t } from '../../lib/i18n.svelte';
     import { Resource } from '../../lib/loading.svelte';
     import { wallet } from '../../lib/state.svelte';
+    import type { Recognition } from '../../lib/types';
     import Amount from '../../ui/Amount.svelte';
     import Card from '../../ui/Card.svelte';
     import Empty from '../../ui/Empty.svelte';
     import Loaded from '../../ui/Loaded.svelte';
     import Feed from '../feed/Feed.svelte';
-
-    interface Recognition {
-        receivedCount: number;
-        receivedAmount: string;
-        givenCount: number;
-        values: { value: string; count: number; amount: string }[];
-    }
 
     let { userId }: { userId: string } = $props();
 

@@ -6,6 +6,7 @@
     import { formatDate, formatList } from '../../lib/format';
     import { t } from '../../lib/i18n.svelte';
     import { Resource } from '../../lib/loading.svelte';
+    import type { Token } from '../../lib/types';
     import ActionStatus from '../../ui/ActionStatus.svelte';
     import Button from '../../ui/Button.svelte';
     import Card from '../../ui/Card.svelte';
@@ -13,12 +14,6 @@
     import Field from '../../ui/Field.svelte';
     import Loaded from '../../ui/Loaded.svelte';
     import Notice from '../../ui/Notice.svelte';
-
-    interface Token {
-        name: string;
-        scopes: string;
-        expiresMs: number;
-    }
 
     const LIFETIMES_DAYS = [7, 30, 90, 365];
     const SCOPES = ['read', 'pay', 'bonus'] as const;
