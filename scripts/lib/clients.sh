@@ -1,5 +1,5 @@
-# Sourced by scripts/setup: installs web3.py, web3j, go-ethereum and scim2-tester, and builds their tests and examples. Each part has a
-# folder in build/tools/clients, and is built again only when one of its sources changes.
+# Sourced by scripts/setup: installs web3.py, web3j, go-ethereum, scim2-tester and the OpenAPI tools, and builds their tests and examples.
+# Each part has a folder in build/tools/clients, and is built again only when one of its sources changes.
 CLIENTS="$TOOLS/clients"
 GO_VERSION=1.24  # go-ethereum needs it. The releases that build with Debian 12's Go 1.19 cannot hash current headers.
 MAVEN_DEPENDENCY_PLUGIN=org.apache.maven.plugins:maven-dependency-plugin:3.6.1
@@ -73,6 +73,11 @@ build_scim() {
     bin/pip install --quiet --disable-pip-version-check --no-deps -r sources/tests/e2e/languages/scim/requirements.txt
 }
 
+build_openapi() {
+    python3 -m venv .
+    bin/pip install --quiet --disable-pip-version-check --no-deps -r sources/tests/e2e/languages/openapi/requirements.txt
+}
+
 build_java() {
     local tests=sources/tests/e2e/languages/java
     MAVEN_OPTS="${QUICK_JVM[*]} ${MAVEN_OPTS:-}" mvn --batch-mode --quiet --strict-checksums --file "$tests/pom.xml" \
@@ -101,6 +106,7 @@ client_programs() {
     client_part contract "${contract[@]}"
     client_part python "$tests/python/requirements.txt"
     client_part scim "$tests/scim/requirements.txt"
+    client_part openapi "$tests/openapi/requirements.txt"
     client_part java "${contract[@]}" "$examples/Web3jExample.java" "$tests"/java/{pom.xml,Web3jTest.java}
     client_part go "${contract[@]}" "$examples/ethclient.go" "$tests"/go/{go.mod,go.sum,ethclient_test.go,abigen/main.go}
 }
