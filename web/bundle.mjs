@@ -1,7 +1,7 @@
 // Builds a page's files: bundled, minified and named by content hash. The same sources always give the same bytes.
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import esbuild from 'esbuild';
@@ -45,6 +45,27 @@ function licences(inputs) {
         .join(`\n${'-'.repeat(72)}\n\n`);
 }
 
+/// Resolves an import of `catalogs:FOLDER` to the exports of the folder's files that have a language code as their name.
+const catalogs = {
+    name: 'catalogs',
+    setup(build) {
+        build.onResolve({ filter: /^catalogs:/ }, ({ path, resolveDir }) => ({
+            path: relative(HERE, join(resolveDir, path.slice('catalogs:'.length))),
+            namespace: 'catalogs',
+        }));
+        build.onLoad({ filter: /./, namespace: 'catalogs' }, ({ path }) => {
+            const codes = readdirSync(join(HERE, path))
+                .flatMap((name) => /^[a-z]{2,3}(?=\.ts$)/.exec(name) ?? [])
+                .sort();
+            const imports = codes.map((code) => `import { ${code} } from './${code}.ts';`);
+            return {
+                contents: `${imports.join('')} export default { ${codes.join()} };`,
+                resolveDir: join(HERE, path),
+            };
+        });
+    },
+};
+
 /// Compiles the scripts and styles in the folder `source`. With `splitting`, each dynamic import gets its own file.
 async function compile(source, splitting) {
     const built = await esbuild.build({
@@ -63,7 +84,7 @@ async function compile(source, splitting) {
         legalComments: 'none',
         mainFields: ['svelte', 'browser', 'module', 'main'],
         conditions: ['svelte', 'browser', 'production'],
-        plugins: [svelte(HERE)],
+        plugins: [svelte(HERE), catalogs],
         logLevel: 'warning',
     });
     if (built.warnings.length > 0) throw new Error('the build produced warnings: fix those printed above');

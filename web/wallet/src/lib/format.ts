@@ -43,6 +43,7 @@ export const formatDate = (ms: number) => formatTime(ms, { year: 'numeric', mont
 export const formatDateTime = (ms: number) =>
     formatTime(ms, { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' });
 export const formatList = (items: string[]) => formatter(Intl.ListFormat, {}).format(items);
+export const languageName = (code: string) => new Intl.DisplayNames(locale(), { type: 'language' }).of(code) ?? code;
 
 /** Returns how long ago a time was, or its date if that was more than a week ago. */
 export function formatAgo(ms: number, nowMs: number) {
@@ -65,7 +66,7 @@ export function formatAgo(ms: number, nowMs: number) {
 /** Returns the name of a company value. A value that the company has removed keeps its ID as its name. */
 export function valueName(id: string) {
     const value = wallet.company?.values.find((known) => known.id === id);
-    return (language() === 'ja' && value?.nameJa) || value?.name || id;
+    return value?.names[language()] || value?.name || id;
 }
 
 /**

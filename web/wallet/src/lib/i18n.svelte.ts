@@ -1,18 +1,26 @@
 // Translates texts with i18next. A template that calls a translator is updated when the language changes.
+import walletCatalogs from 'catalogs:../text';
 import i18next from 'i18next';
-import { en } from '../text/en';
-import { ja } from '../text/ja';
+import type { en } from '../text/en';
 import type { Language } from './types';
 
 /** The keys of a namespace. The plural forms `key_one` and `key_other` are both used as `key`. */
 export type Key<Texts> = { [K in keyof Texts]: K extends `${infer Stem}_${'one' | 'other'}` ? Stem : K }[keyof Texts] &
     string;
-/** The Japanese texts for English ones. Japanese has only the plural form `_other`. */
-export type Japanese<Texts> = Record<Exclude<keyof Texts, `${string}_one`>, string>;
+/** The translation of English texts. It needs the plural form `_other`, and has the others that its language uses. */
+export type Translation<Texts> = Record<Exclude<keyof Texts, `${string}_one`>, string> &
+    Record<`${string}_${Intl.LDMLPluralRule}`, string>;
+
+/** The languages that have a catalog, each with its own name for itself. */
+export const LANGUAGES = Object.entries(walletCatalogs).map(([code, texts]) => ({
+    value: code,
+    label: texts['language.name'] ?? code,
+    lang: code,
+}));
 
 const STORAGE_KEY = 'language';
 const asLanguage = (tag: string | null | undefined) =>
-    (['en', 'ja'] as const).find((known) => tag?.split('-')[0] === known);
+    LANGUAGES.find(({ value }) => tag?.split('-')[0] === value)?.value;
 
 /** Returns the language that the user has chosen in this browser, if any. */
 export const chosenLanguage = () => asLanguage(localStorage.getItem(STORAGE_KEY));
@@ -41,14 +49,14 @@ void i18next.init({
     interpolation: { escapeValue: false },
 });
 
-/** Registers the texts of a namespace, and returns the function that translates its keys. */
+/** Registers the catalogs of a namespace, and returns the function that translates its keys. */
 export function translator<Texts extends Record<string, string>>(
     namespace: string,
-    english: Texts,
-    japanese: Japanese<Texts>,
+    catalogs: Record<Language, object>,
 ) {
-    i18next.addResourceBundle('en', namespace, english);
-    i18next.addResourceBundle('ja', namespace, japanese);
+    for (const [code, texts] of Object.entries(catalogs)) {
+        i18next.addResourceBundle(code, namespace, texts);
+    }
     return (key: Key<Texts>, values: Record<string, string | number> = {}): string =>
         i18next.t(key as string, {
             ns: namespace,
@@ -58,5 +66,5 @@ export function translator<Texts extends Record<string, string>>(
         });
 }
 
-export const t = translator('wallet', en, ja);
+export const t = translator<typeof en>('wallet', walletCatalogs);
 export type TextKey = Key<typeof en>;

@@ -3,7 +3,7 @@
     import Languages from '@lucide/svelte/icons/languages';
     import { Action } from '../lib/action.svelte';
     import { coinName } from '../lib/format';
-    import { language, showLanguage, t } from '../lib/i18n.svelte';
+    import { language, LANGUAGES, showLanguage, t } from '../lib/i18n.svelte';
     import { rememberRoute, route } from '../lib/router.svelte';
     import { logIn } from '../lib/session';
     import type { Start } from '../lib/types';
@@ -18,7 +18,7 @@
     let { start }: { start: Start } = $props();
 
     const action = new Action();
-    const otherLanguage = $derived(language() === 'ja' ? 'en' : 'ja');
+    const otherLanguages = $derived(LANGUAGES.filter(({ value }) => value !== language()));
 </script>
 
 <svelte:head><title>{t('login.title')} · {coinName()}</title></svelte:head>
@@ -54,15 +54,12 @@
         <Notice tone="warn">{t('login.none')}</Notice>
     {/if}
     <div class="language">
-        <Button
-            variant="ghost"
-            small
-            icon={Languages}
-            lang={otherLanguage}
-            onclick={() => showLanguage(otherLanguage, true)}
-        >
-            {t(`language.${otherLanguage}`)}
-        </Button>
+        <!-- Without a key, the pressed button stays and keeps the focus. -->
+        {#each otherLanguages as { value, label }}
+            <Button variant="ghost" small icon={Languages} lang={value} onclick={() => showLanguage(value, true)}>
+                {label}
+            </Button>
+        {/each}
     </div>
 </main>
 

@@ -15,8 +15,7 @@ export const en = {
     'error.http': 'The wallet sent an unexpected response (HTTP {{status}}). Try again in a moment.',
     'error.load': 'This could not be loaded',
     'error.network': 'The wallet is not responding. Check your connection.',
-    'language.en': 'English',
-    'language.ja': '日本語',
+    'language.name': 'English',
     'payment.failed': 'The coins could not be sent.',
     'payment.loggedOut':
         'You were logged out while coins were being sent. Check your history before you send them again.',

@@ -1,8 +1,8 @@
 // The Japanese texts of the employee pages and the base components.
-import type { Japanese } from '../lib/i18n.svelte';
+import type { Translation } from '../lib/i18n.svelte';
 import type { en } from './en';
 
-export const ja: Japanese<typeof en> = {
+export const ja: Translation<typeof en> = {
     'app.name': 'ウォレット',
     'action.back': '戻る',
     'action.cancel': 'キャンセル',
@@ -19,8 +19,7 @@ export const ja: Japanese<typeof en> = {
         'サーバーから正しい応答がありませんでした（HTTP {{status}}）。しばらくしてからもう一度お試しください。',
     'error.load': '読み込めませんでした',
     'error.network': 'サーバーに接続できません。通信環境を確認してください。',
-    'language.en': 'English',
-    'language.ja': '日本語',
+    'language.name': '日本語',
     'payment.failed': 'コインを送れませんでした。',
     'payment.loggedOut': '送信中にログアウトされました。もう一度送る前に、履歴を確認してください。',
     'payment.pending': '送信中です。二重に送られることはありません。',

@@ -3,6 +3,7 @@
     import { untrack } from 'svelte';
     import { Action } from '../../lib/action.svelte';
     import { DEFAULT_ACCENT } from '../../lib/color';
+    import { LANGUAGES } from '../../lib/i18n.svelte';
     import type { Company } from '../../lib/types';
     import ActionStatus from '../../ui/ActionStatus.svelte';
     import Button from '../../ui/Button.svelte';
@@ -17,7 +18,7 @@
     const id = $props.id();
     const action = new Action();
     const { coinName, color, timeZone, language } = untrack(() => company);
-    const form = $state({ coinName, color, timeZone, language: language as string });
+    const form = $state({ coinName, color, timeZone, language });
     let logo = $state<string>();
 
     const zones = [...new Set(['UTC', timeZone, ...Intl.supportedValuesOf('timeZone')])].sort();
@@ -65,7 +66,7 @@
             <Field
                 label={t('region.language')}
                 hint={t('region.languageHint')}
-                options={(['en', 'ja'] as const).map((value) => ({ value, label: sharedText(`language.${value}`) }))}
+                options={LANGUAGES}
                 bind:value={form.language}
             />
         </div>

@@ -7,7 +7,8 @@
     import { tick, untrack } from 'svelte';
     import { Action } from '../../lib/action.svelte';
     import { confirm } from '../../lib/feedback.svelte';
-    import { formatList } from '../../lib/format';
+    import { formatList, languageName } from '../../lib/format';
+    import { LANGUAGES } from '../../lib/i18n.svelte';
     import type { Company } from '../../lib/types';
     import ActionStatus from '../../ui/ActionStatus.svelte';
     import Button from '../../ui/Button.svelte';
@@ -21,10 +22,16 @@
 
     const VALUES_MAX = 12;
     const ID_BYTES_MAX = 32;
+    /** The field `name` is the English one. */
+    const TRANSLATED = LANGUAGES.map(({ value }) => value).filter((code) => code !== 'en');
     const action = new Action();
     /** A new value has no ID until it is saved. */
-    const values = $state(untrack(() => company.values.map((value) => ({ ...value }))));
+    const values = $state(
+        untrack(() => company.values.map(({ id, name, names }) => ({ id, name, names: { ...names } }))),
+    );
     let form: HTMLFormElement;
+
+    const firstTranslation = (names: Record<string, string>) => Object.values(names).find(Boolean) ?? '';
 
     /** Returns an ID that resembles the name, because old posts show the ID once their value is removed. */
     function newId(name: string) {
@@ -42,7 +49,7 @@
     }
 
     async function add() {
-        values.push({ id: '', name: '', names: {}, nameJa: '' });
+        values.push({ id: '', name: '', names: {} });
         await tick();
         form.querySelector<HTMLElement>('li:last-child input')?.focus();
     }
@@ -56,12 +63,9 @@
             return;
         }
         for (const value of values) {
-            value.id ||= newId(value.name.trim() || value.nameJa);
+            value.id ||= newId(value.name.trim() || firstTranslation(value.names));
         }
-        const lines = values.map(({ id, name, nameJa }) =>
-            [id, name, nameJa].map((text) => text.replaceAll('\t', ' ')).join('\t'),
-        );
-        await action.run(() => saveCompany({ values: lines }));
+        await action.run(() => saveCompany({ values }));
     }
 </script>
 
@@ -73,16 +77,23 @@
         {#if values.length === 0}<Empty icon={Sparkles} title={t('values.none')} />{/if}
         <ol class="rows">
             {#each values as value, index (value)}
-                {const name = $derived(value.name || value.nameJa || String(index + 1))}
+                {const name = $derived(value.name || firstTranslation(value.names) || String(index + 1))}
                 <li class="row">
                     <div class="columns grow" style:--column-width="12rem">
                         <Field
                             label={t('values.name')}
-                            required={!value.nameJa}
+                            required={!firstTranslation(value.names)}
                             maxlength={40}
                             bind:value={value.name}
                         />
-                        <Field label={t('values.nameJa')} lang="ja" maxlength={40} bind:value={value.nameJa} />
+                        {#each TRANSLATED as code (code)}
+                            <Field
+                                label={t('values.nameIn', { language: languageName(code) })}
+                                lang={code}
+                                maxlength={40}
+                                bind:value={() => value.names[code] ?? '', (next) => (value.names[code] = next)}
+                            />
+                        {/each}
                     </div>
                     <div class="buttons row tight end">
                         {#if index > 0}

@@ -534,7 +534,7 @@ export const en = {
     'values.add': 'Add value',
     'values.none': 'No values',
     'values.name': 'English name',
-    'values.nameJa': 'Japanese name',
+    'values.nameIn': '{{language}} name',
     'values.up': 'Move {{name}} up',
     'values.remove': 'Remove values',
     'values.removeText':

@@ -1,8 +1,8 @@
 // The Japanese texts of the administration pages.
-import type { Japanese } from '../../lib/i18n.svelte';
+import type { Translation } from '../../lib/i18n.svelte';
 import type { en } from './en';
 
-export const ja: Japanese<typeof en> = {
+export const ja: Translation<typeof en> = {
     'nav.label': '管理メニュー',
     'nav.sections': 'このページの項目',
     'nav.overview': '概要',
@@ -503,7 +503,7 @@ export const ja: Japanese<typeof en> = {
     'values.add': 'バリューを追加',
     'values.none': 'バリューは登録されていません',
     'values.name': '英語名',
-    'values.nameJa': '日本語名',
+    'values.nameIn': '{{language}}名',
     'values.up': '{{name}}を上へ移動',
     'values.remove': 'バリューを削除',
     'values.removeText': '{{names}} は選択できなくなります。過去の投稿には、登録時の名前で表示されます。',
