@@ -1,4 +1,4 @@
-<!-- @component The coin's name, logo and color, and the company's time zone and language. -->
+<!-- @component The coin's name, logo and color, the company's time zone and language, and the allowance reminder. -->
 <script lang="ts">
     import { untrack } from 'svelte';
     import { Action } from '../../lib/action.svelte';
@@ -15,10 +15,11 @@
 
     let { company }: { company: Company } = $props();
 
+    const REMINDER_DAYS_MAX = 14;
     const id = $props.id();
     const action = new Action();
-    const { coinName, color, timeZone, language } = untrack(() => company);
-    const form = $state({ coinName, color, timeZone, language });
+    const { coinName, color, timeZone, language, reminderDays } = untrack(() => company);
+    const form = $state({ coinName, color, timeZone, language, reminderDays });
     let logo = $state<string>();
 
     const zones = [...new Set(['UTC', timeZone, ...Intl.supportedValuesOf('timeZone')])].sort();
@@ -70,6 +71,16 @@
                 bind:value={form.language}
             />
         </div>
+    </Card>
+    <Card title={t('reminder.title')}>
+        <Field
+            label={t('reminder.days')}
+            options={Array.from({ length: REMINDER_DAYS_MAX + 1 }, (_, count) => ({
+                value: String(count),
+                label: count ? t('reminder.before', { count }) : t('reminder.none'),
+            }))}
+            bind:value={() => String(form.reminderDays), (days) => (form.reminderDays = Number(days))}
+        />
     </Card>
     <ActionStatus {action} />
     <div class="row end">

@@ -527,6 +527,11 @@ export const en = {
     'region.zoneHint': 'Allowances renew, and months begin, at midnight in this zone.',
     'region.language': 'Default language',
     'region.languageHint': 'For email and Slack, unless a user has chosen a language.',
+    'reminder.title': 'Allowance reminder',
+    'reminder.days': 'Remind users before their allowance expires',
+    'reminder.none': 'No reminder',
+    'reminder.before_one': '{{count, number}} day before',
+    'reminder.before_other': '{{count, number}} days before',
     'values.title': 'Company values',
     'values.description_one': 'Users choose a value when they give thanks. You can have {{count, number}} value.',
     'values.description_other':
