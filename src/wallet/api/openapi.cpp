@@ -99,7 +99,11 @@ void write_responses(Writer& out, const Route& route, Schemas& schemas) {
     const auto write = [&](std::string_view status, std::string_view description) {
         out.key(status).begin_object().key("description").string(description);
         out.key("content").begin_object().key(route.content_type).begin_object();
-        out.key("schema").raw(schema).end_object().end_object().end_object();
+        out.key("schema").raw(schema).end_object();
+        if (route.may_be_empty) {
+            out.key("text/plain").raw(R"({"schema":{"type":"string","maxLength":0}})");
+        }
+        out.end_object().end_object();
     };
     out.key("responses").begin_object();
     write("200", "The result");

@@ -94,6 +94,7 @@ struct RouteOptions {
     /// True if pages send the request without a user's action.
     bool is_background = false;
     bool accepts_form = false;  ///< True if the body is a URL-encoded form, as chat services send.
+    bool may_be_empty = false;  ///< True if a successful response can also be empty text.
     /// The content type, if the handler returns a net::HttpResponse.
     std::string_view content_type = "application/json";
     /// A deprecated path that behaves exactly like this one, and the name of its operation.

@@ -114,10 +114,11 @@ api::Feature feature() {
                    "List the chat accounts that can give bonuses in your name");
     out.routes.post("/api/chat/unlink", Access::user, "unlinkChat", post_chat_unlink,
                     "Remove the link to one of your chat accounts");
-    out.routes.post(
-        "/api/chat", Access::anonymous, "chatCommand", post_chat_command,
-        "Run a Slack-signed chat command, such as '@colleague 20 for the help'",
-        {.details = "The response to a certificate check is empty.", .accepts_form = true});
+    out.routes.post("/api/chat", Access::anonymous, "chatCommand", post_chat_command,
+                    "Run a Slack-signed chat command, such as '@colleague 20 for the help'",
+                    {.details = "The response to a certificate check is empty.",
+                     .accepts_form = true,
+                     .may_be_empty = true});
     return out;
 }
 

@@ -158,6 +158,11 @@ export interface components {
              * @description For how many days a disabled user keeps coins that are to be burned
              */
             leaverGraceDays: number;
+            /**
+             * Format: int64
+             * @description How many days before an allowance expires users are reminded; 0 for never
+             */
+            reminderDays: number;
             values: components["schemas"]["CompanyValue"][];
         };
         CompanyValue: {
