@@ -33,7 +33,7 @@ const source = `// Made by web/build.mjs.
 
 namespace otento::${namespace} {
 
-std::span<const net::PageFile> page_files() noexcept;
+[[nodiscard]] std::span<const net::PageFile> page_files() noexcept;
 
 std::span<const net::PageFile> page_files() noexcept {
     static constexpr net::PageFile FILES[] = {

@@ -1,4 +1,5 @@
-// The tries in these tests are encoded by hand. tests/e2e/attest/tampering.mjs checks proofs of real blocks.
+// The tries in these tests are encoded by hand. tests/e2e/attest/tampering.mjs checks proofs of
+// real blocks.
 #include <tools/proof/proof_file.hpp>
 
 #include <common/base/hex.hpp>

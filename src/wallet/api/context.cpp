@@ -22,12 +22,15 @@ void Context::wait_for_work(uint32_t ms) {
     static_cast<void>(wakeup_.wait_for(std::chrono::milliseconds(ms)));
 }
 
-void Context::await_job(std::string_view name) {
-    const auto finished = std::make_shared<Inbox<bool>>(1);
+Outcome<void> Context::await_job(std::string_view name, uint64_t wait_ms) {
+    const auto finished = std::make_shared<Inbox<Outcome<void>>>(1);
     if (job_requests_.try_push({name, finished})) {
         static_cast<void>(job_wakeup_.try_push(true));
-        static_cast<void>(finished->wait_for(std::chrono::seconds(1)));
+        if (auto result = finished->wait_for(std::chrono::milliseconds(wait_ms)); !result.empty()) {
+            return std::move(result[0]);
+        }
     }
+    return fail(WALLET_OVERLOADED, msg::overloaded());
 }
 
 void Context::defer(uint64_t timeout_ms, PollFunction poll) {

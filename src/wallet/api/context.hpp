@@ -86,11 +86,13 @@ class Context {
         jobs_woken_ = true;
         static_cast<void>(job_wakeup_.try_push(true));
     }
-    /// Makes the server run one job now, and waits for it for up to a second. With this, a GET
-    /// leaves a write to the job and still sees its result.
-    void await_job(std::string_view name);
-    /// The job that await_job() asks for, and what the caller waits on until it is closed.
-    using JobRequest = std::pair<std::string_view, std::shared_ptr<Inbox<bool>>>;
+    /// Makes the server run one job next, and returns its error, or WALLET_OVERLOADED if it has not
+    /// run in time. With this, a GET leaves a write to the job and still sees its result.
+    [[nodiscard]] Outcome<void> await_job(std::string_view name, uint64_t wait_ms);
+    /// Like await_job(), for a request that may also respond with data that is not current.
+    void try_await_job(std::string_view name) { static_cast<void>(await_job(name, 1'000)); }
+    /// The job that await_job() asks for, and where the caller waits for its result.
+    using JobRequest = std::pair<std::string_view, std::shared_ptr<Inbox<Outcome<void>>>>;
     [[nodiscard]] std::vector<JobRequest> take_job_requests() { return job_requests_.drain(); }
     /// Blocks the thread of the background jobs for up to `ms` milliseconds. Returns true if
     /// wake_jobs() was called.

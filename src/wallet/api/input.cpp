@@ -45,7 +45,8 @@ FieldValues read_form(const std::string& body, std::span<const Field> fields) {
     return out;
 }
 
-/// Writes an object, in which every value that is not an object becomes its text.
+/// Writes an object, in which every value that is not an object becomes its text, and null is
+/// absent.
 void write_texts(jsonrpc::Writer& out, jsonrpc::Value value) {
     if (!value.is_object()) {
         out.string(value.text());
@@ -53,7 +54,9 @@ void write_texts(jsonrpc::Writer& out, jsonrpc::Value value) {
     }
     out.begin_object();
     for (auto member = value.begin(); member != value.end(); ++member) {
-        write_texts(out.key(member.key()), *member);
+        if (!(*member).is_null()) {
+            write_texts(out.key(member.key()), *member);
+        }
     }
     out.end_object();
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 namespace otento::api {
 namespace {
@@ -20,9 +21,28 @@ struct JobState {
     std::string error{};
 };
 
-Outcome<bool> run_job(Context& context, const Job& job) {
-    TRY(const auto lease, context.database_pool.acquire());
-    return job.run(context, *lease);
+/// Runs a job once, and decides when it is due again.
+Outcome<void> run_job(Context& context, const Job& job, JobState& state,
+                      const std::function<void(std::string_view)>& log) {
+    const uint64_t began_ms = store::now_ms();
+    const auto more = [&]() -> Outcome<bool> {
+        TRY(const auto lease, context.database_pool.acquire());
+        return job.run(context, *lease);
+    }();
+    context.wake_worker();
+    std::string error = more ? "" : more.error().text.english();
+    if (!error.empty() && error != state.error) {
+        log(fmt::format("the background job '{}' failed and will run again: {}", job.name, error));
+    }
+    const uint64_t now = std::max(store::now_ms(), began_ms);
+    const bool continues = more && *more;
+    const bool in_use = context.last_request_ms + IN_USE_MS > now;
+    const uint64_t pause_ms =
+        continues ? job_rest_ms(job, now - began_ms, in_use) : job.interval_ms;
+    state = {.due_ms = pause_ms == 0 ? 0 : now + pause_ms,
+             .resting = continues && pause_ms != 0,
+             .error = std::move(error)};
+    return more ? Outcome<void>{} : Err(more.error());
 }
 
 }  // namespace
@@ -34,37 +54,29 @@ uint64_t job_rest_ms(const Job& job, uint64_t spent_ms, bool in_use) {
 void run_jobs(Context& context, const std::vector<Job>& jobs,
               const std::function<void(std::string_view)>& log) {
     std::vector<JobState> states(jobs.size());
+    const auto run_awaited = [&] {
+        std::map<std::string_view, Outcome<void>> results;
+        for (const auto& [name, finished] : context.take_job_requests()) {
+            const auto job = std::ranges::find(jobs, name, &Job::name);
+            if (job != jobs.end() && !results.contains(name)) {
+                JobState& state = states[static_cast<size_t>(job - jobs.begin())];
+                results.emplace(name, run_job(context, *job, state, log));
+            }
+            finished->push_always(results[name]);
+        }
+    };
     bool woken = true;
     while (!context.jobs_stopped()) {
-        uint64_t next_ms = store::now_ms() + JOB_PAUSE_MAX_MS;
-        const auto requests = context.take_job_requests();
         for (size_t i = 0; i < jobs.size(); ++i) {
-            JobState& state = states[i];
-            const uint64_t began_ms = store::now_ms();
-            const bool is_awaited =
-                std::ranges::count(requests, jobs[i].name, &Context::JobRequest::first) != 0;
-            if (is_awaited || (woken && !state.resting && !jobs[i].is_periodic) ||
-                began_ms >= state.due_ms) {
-                const auto more = run_job(context, jobs[i]);
-                context.wake_worker();
-                std::string error = more ? "" : more.error().text.english();
-                if (!error.empty() && error != state.error) {
-                    log(fmt::format("the background job '{}' failed and will run again: {}",
-                                    jobs[i].name, error));
-                }
-                const uint64_t now = std::max(store::now_ms(), began_ms);
-                const bool continues = more && *more;
-                const bool in_use = context.last_request_ms + IN_USE_MS > now;
-                const uint64_t pause_ms =
-                    continues ? job_rest_ms(jobs[i], now - began_ms, in_use) : jobs[i].interval_ms;
-                state = {.due_ms = pause_ms == 0 ? 0 : now + pause_ms,
-                         .resting = continues && pause_ms != 0,
-                         .error = std::move(error)};
+            run_awaited();
+            if ((woken && !states[i].resting && !jobs[i].is_periodic) ||
+                store::now_ms() >= states[i].due_ms) {
+                static_cast<void>(run_job(context, jobs[i], states[i], log));
             }
-            next_ms = std::min(next_ms, state.due_ms);
         }
-        for (const auto& [name, finished] : requests) {
-            finished->close();
+        uint64_t next_ms = store::now_ms() + JOB_PAUSE_MAX_MS;
+        for (const JobState& state : states) {
+            next_ms = std::min(next_ms, state.due_ms);
         }
         woken = context.wait_for_jobs(next_ms - std::min(next_ms, store::now_ms()));
     }

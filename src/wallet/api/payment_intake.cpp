@@ -31,16 +31,14 @@ using payments::Kind;
 using payments::Payment;
 using payments::UserOrder;
 
-/// Returns one contract call for each caller who has an order of this kind, and the position of
-/// each such caller's call.
+/// Returns one contract call for each caller, and the position of each caller's call.
 std::pair<std::vector<Bytes>, std::unordered_map<Address, size_t>> calls_for(
-    std::span<const UserOrder> orders, Kind kind, Bytes (*call)(const Address&)) {
+    std::span<UserOrder* const> orders, Bytes (*call)(const Address&)) {
     std::vector<Bytes> calls;
     std::unordered_map<Address, size_t> positions;
-    for (const UserOrder& order : orders) {
-        if (order.request->kind == kind &&
-            positions.emplace(order.caller->address, calls.size()).second) {
-            calls.push_back(call(order.caller->address));
+    for (const UserOrder* order : orders) {
+        if (positions.emplace(order->caller->address, calls.size()).second) {
+            calls.push_back(call(order->caller->address));
         }
     }
     return {std::move(calls), std::move(positions)};
@@ -78,6 +76,7 @@ Outcome<void> PaymentIntake::give_bonus(Bonus bonus, Done done, uint64_t wait_ms
                                .note = std::move(bonus.message),
                                .idempotency_key = std::move(bonus.idempotency_key)},
                    .post = std::move(bonus.post),
+                   .fails_in_ledger = bonus.fails_in_ledger,
                    .done = std::move(done),
                    .wait_ms = wait_ms});
 }
@@ -125,15 +124,16 @@ void PaymentIntake::finish_or_wait(Waiter waiter, uint64_t now_ms) {
     waiters_.with([&](auto& waiters) { waiters.emplace(transaction, std::move(waiter)); });
 }
 
-void PaymentIntake::add_balances(std::span<UserOrder> orders, const payments::IndexStatus& index) {
-    const auto [calls, positions] = calls_for(orders, Kind::transfer, coin::balance_of);
+void PaymentIntake::add_balances(std::span<UserOrder* const> orders,
+                                 const payments::IndexStatus& index) {
+    const auto [calls, positions] = calls_for(orders, coin::balance_of);
     const auto balances =
         index.hanging ? fail(CHAIN_UNAVAILABLE, index.problem) : context_.call_coin(calls);
-    for (UserOrder& order : orders) {
-        if (order.request->kind == Kind::transfer && balances) {
-            order.balance = (*balances)[positions.at(order.caller->address)];
-        } else if (order.request->kind == Kind::transfer) {
-            order.unavailable = balances.error();
+    for (UserOrder* order : orders) {
+        if (balances) {
+            order->balance = (*balances)[positions.at(order->caller->address)];
+        } else {
+            order->unavailable = balances.error();
         }
     }
 }
@@ -141,29 +141,26 @@ void PaymentIntake::add_balances(std::span<UserOrder> orders, const payments::In
 // At the index's last block, each bonus that the allowance does not reflect is pending or in a
 // later block. At the latest block, one that is not confirmed yet can count twice, but none is
 // missed.
-void PaymentIntake::add_allowances(std::span<UserOrder> orders, const payments::IndexStatus& index,
-                                   Source source) {
-    const auto [calls, positions] = calls_for(orders, Kind::bonus, coin::bonus_allowance);
+void PaymentIntake::add_allowances(std::span<UserOrder* const> orders,
+                                   const payments::IndexStatus& index, Source source) {
+    const auto [calls, positions] = calls_for(orders, coin::bonus_allowance);
     if (calls.empty()) {
         return;
     }
     const uint64_t block = std::max(index.indexed, context_.coin.first_block);
     const auto amounts =
-        index.hanging
-            ? Err(index.problem)
-            : context_.with_node([&, &calls = calls](coin::NodeClient& node) {
-                  auto out =
-                      node.call(context_.coin.contract, calls,
-                                source == Source::index ? std::optional(block) : std::nullopt);
-                  // A node may lack the state of that block.
-                  return out || !node.responding() ? out : node.call(context_.coin.contract, calls);
-              });
-    for (UserOrder& order : orders) {
-        if (order.request->kind == Kind::bonus && amounts) {
-            order.allowance = {(*amounts)[positions.at(order.caller->address)], block};
-        } else if (order.request->users.size() > 1) {
+        index.hanging ? Err(index.problem) : context_.with_node([&](coin::NodeClient& node) {
+            auto out = node.call(context_.coin.contract, calls,
+                                 source == Source::index ? std::optional(block) : std::nullopt);
+            // A node may lack the state of that block.
+            return out || !node.responding() ? out : node.call(context_.coin.contract, calls);
+        });
+    for (UserOrder* order : orders) {
+        if (amounts) {
+            order->allowance = {(*amounts)[positions.at(order->caller->address)], block};
+        } else if (order->request->users.size() > 1) {
             // The contract could accept only some of the bonuses.
-            order.unavailable.emplace(CHAIN_UNAVAILABLE, amounts.error());
+            order->unavailable.emplace(CHAIN_UNAVAILABLE, amounts.error());
         }
     }
 }
@@ -186,10 +183,17 @@ std::vector<PaymentIntake::Incoming> PaymentIntake::store(std::span<const Incomi
             {{.caller = &one.caller, .request = &one.request, .catching_up = catching_up},
              one.post ? &*one.post : nullptr});
     }
-    if (index.behind || source == Source::latest_block) {
-        add_balances(orders, index);
+    std::vector<UserOrder*> transfers;
+    std::vector<UserOrder*> bonuses;
+    for (size_t i = 0; i < batch.size(); ++i) {
+        if (!batch[i].fails_in_ledger) {
+            (batch[i].request.kind == Kind::transfer ? transfers : bonuses).push_back(&orders[i]);
+        }
     }
-    add_allowances(orders, index, source);
+    if (index.behind || source == Source::latest_block) {
+        add_balances(transfers, index);
+    }
+    add_allowances(bonuses, index, source);
     auto results = [&]() -> Outcome<std::vector<Outcome<payments::Accepted>>> {
         TRY(const auto lease, context_.database_pool.acquire());
         return payments::accept_orders(*lease, context_.signer(), context_.coin, orders);

@@ -29,6 +29,9 @@ struct Bonus {
     std::string message{};
     std::string idempotency_key{};
     std::optional<payments::PostTerms> post{};  ///< Required for several recipients.
+    /// If true, a bonus above the allowance is not rejected but becomes a failed payment, as the
+    /// clients of /api/bonuses expect. It requires a single recipient.
+    bool fails_in_ledger = false;
 };
 
 /// Returns why pending payments wait if they have no error of their own.
@@ -76,6 +79,7 @@ class PaymentIntake {
         users::User caller{};
         payments::PaymentRequest request{};
         std::optional<payments::PostTerms> post{};
+        bool fails_in_ledger = false;
         Done done{};
         uint64_t wait_ms = PAYMENT_WAIT_MS;
         std::optional<Error> first_error{};  ///< Why the funds in the index were not enough.
@@ -95,9 +99,10 @@ class PaymentIntake {
     std::vector<Incoming> store(std::span<const Incoming> batch, Source source);
     void store_all(std::span<const Incoming> batch);
     /// Gives the transfers among `orders` the balances that a node reports.
-    void add_balances(std::span<payments::UserOrder> orders, const payments::IndexStatus& index);
-    void add_allowances(std::span<payments::UserOrder> orders, const payments::IndexStatus& index,
-                        Source source);
+    void add_balances(std::span<payments::UserOrder* const> orders,
+                      const payments::IndexStatus& index);
+    void add_allowances(std::span<payments::UserOrder* const> orders,
+                        const payments::IndexStatus& index, Source source);
     /// Finishes a request, unless it has a pending payment and time left.
     void finish_or_wait(Waiter waiter, uint64_t now_ms);
     void finish(const Done& done, const Outcome<payments::Accepted>& result);

@@ -87,7 +87,7 @@ struct RouteOptions {
     std::string_view scope{};
     /// True if the route grants access, so that an API token could use it to exceed its scopes.
     bool rejects_api_tokens = false;
-    /// True if the handler waits for a node, so that it must not run on an HTTP thread.
+    /// True if the handler waits for a node or a job, so that it must not run on an HTTP thread.
     bool reads_ledger = false;
     /// True if the handler uses the payment intake, whose overload rejects the request at once.
     bool uses_intake = false;
@@ -137,6 +137,15 @@ struct ResponseType<net::HttpResponse> : ResponseType<Sent<>> {
     static void send(const Responder& to, net::HttpResponse file) { to.respond(std::move(file)); }
 };
 
+// A request's type may derive from Input through other types, so the number of braces is unknown.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wmissing-braces"
+template <typename In>
+In read_input(InputState& state) {
+    return In{Input{&state}};
+}
+#pragma GCC diagnostic pop
+
 /// Collects the routes of a module.
 struct Routes {
     std::vector<Route> all{};
@@ -157,10 +166,10 @@ struct Routes {
     template <typename Out, typename... In>
     void add(Route route, Outcome<Out> (*handler)(Request&, const In&...)) {
         [[maybe_unused]] InputState description{.fields = &route.fields};
-        (static_cast<void>(In{Input{&description}}), ...);
+        (static_cast<void>(read_input<In>(description)), ...);
         route.schemas = ResponseType<Out>::schemas;
         route.run = [handler](Request& request, InputState& state) {
-            return run(handler, request, state, In{Input{&state}}...);
+            return run(handler, request, state, read_input<In>(state)...);
         };
         all.push_back(std::move(route));
     }

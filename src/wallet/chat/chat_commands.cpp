@@ -255,7 +255,11 @@ Outcome<ChatMessage> run_chat_command(Context& context, ChatExchange& exchange) 
         return exchange.reply(matched && *matched ? msg::chat_still_matched()
                                                   : msg::chat_unlinked());
     }
-    TRY(const auto reply, create_chat_bonus(context, *lease, user, exchange, command));
+    auto created = create_chat_bonus(context, *lease, user, exchange, command);
+    if (!created && created.error().code == ALLOWANCE_EXCEEDED) {
+        return exchange.reply(msg::chat_bonus_failed({.cause = created.error().text}));
+    }
+    TRY(const auto reply, std::move(created));
     report_chat_bonus(*lease, exchange, reply);
     return ChatMessage{};
 }

@@ -65,7 +65,7 @@ Outcome<User> change_profile(sql::Database& database, const std::string& user_id
                              const ProfileChange& change) {
     if (change.language && !change.language->empty() && !language_from(*change.language)) {
         return fail(INVALID_REQUEST,
-                    msg::field_not_one_of({.choices = language_codes(), .name = "language"}));
+                    msg::field_not_one_of({.choices = language_codes(", "), .name = "language"}));
     }
     return sql::transact(database, [&]() -> Outcome<User> {
         TRY(User user, users::find_owner(database, user_id));

@@ -18,7 +18,7 @@ constexpr std::string_view SELECT_GROUPS = R"(
     SELECT g.id, g.document FROM scim_members m JOIN scim_groups g ON g.id = m.group_id
     WHERE m.member = $1 ORDER BY g.id)";
 constexpr std::string_view SELECT_MEMBERS =
-    "SELECT member FROM scim_members WHERE group_id = $1 ORDER BY member";
+    "SELECT member AS id FROM scim_members WHERE group_id = $1 ORDER BY member";
 
 /// An SQL condition with one parameter that all matches of a filter satisfy.
 struct RowCondition {

@@ -316,6 +316,16 @@ TEST_F(ApiTest, takes_company_values_as_objects_or_as_text_with_tabs) {
         << response.body;
 }
 
+TEST_F(ApiTest, loses_no_name_of_a_company_value) {
+    const auto save = [&](const std::string& members) {
+        return send(admin, "/api/admin/company", R"({"values":[{"id":"a",)" + members + "}]}");
+    };
+    EXPECT_TRUE(save(R"("nameJa":"あ")").body.contains(R"("names":{"ja":"あ"})"));
+    EXPECT_TRUE(save(R"("name":null)").body.contains(R"("name":"a")"));
+    EXPECT_EQ(save(R"("nameJa":"あ","names":{"ja":"い"})").status, 400u);
+    EXPECT_EQ(save(R"("title":"A")").status, 400u);
+}
+
 TEST_F(ApiTest, rejects_writes_on_the_connection_of_a_get) {
     database->allow_writes(false);
     EXPECT_TRUE(database->run("SELECT 1 FROM people"));

@@ -47,8 +47,10 @@ Outcome<ShownCompany> get_company(Request& request) {
     return ShownCompany{std::move(company)};
 }
 
+constexpr std::string_view VALUE_MEMBERS[] = {"id", "name", "names", "nameJa"};
+
 /// Parses an element of the field `values`: an object, or an ID and two names separated by tabs.
-users::CompanyValue parse_company_value(std::string_view text) {
+Outcome<users::CompanyValue> parse_company_value(std::string_view text) {
     const auto trimmed = [](std::string_view part) {
         return std::string(users::trim_spaces(part));
     };
@@ -60,10 +62,22 @@ users::CompanyValue parse_company_value(std::string_view text) {
     users::CompanyValue out;
     if (const auto json = jsonrpc::parse(std::string(text)); json && json->root().is_object()) {
         const jsonrpc::Value root = json->root();
+        for (auto member = root.begin(); member != root.end(); ++member) {
+            if (std::ranges::count(VALUE_MEMBERS, member.key()) == 0) {
+                return fail(INVALID_REQUEST, msg::unknown_field({.name = member.key()}));
+            }
+        }
         out = {trimmed(jsonrpc::text_of(root, "id")), trimmed(jsonrpc::text_of(root, "name"))};
         for (const Language language : languages()) {
             out.names[std::string(language.code)] =
                 trimmed(jsonrpc::text_of(root.find("names").value_or(root), language.code));
+        }
+        // A client may send back what it has read, with both forms of the Japanese name.
+        const std::string japanese = trimmed(jsonrpc::text_of(root, "nameJa"));
+        if (out.names["ja"].empty()) {
+            out.names["ja"] = japanese;
+        } else if (!japanese.empty() && japanese != out.names["ja"]) {
+            return fail(INVALID_REQUEST, msg::value_names_differ());
         }
     } else {
         out = {.id = next(), .name = next(), .names = {{"ja", next()}}};
@@ -124,8 +138,9 @@ Outcome<ShownCompany> post_company(Request& request, const CompanyChange& in) {
         }
         if (in.values) {
             company.values.clear();
-            std::ranges::transform(*in.values, std::back_inserter(company.values),
-                                   parse_company_value);
+            for (const std::string& text : *in.values) {
+                TRY(company.values.emplace_back(), parse_company_value(text));
+            }
             changes.emplace_back("values");
         }
         std::ranges::sort(changes);

@@ -45,43 +45,31 @@ struct SingleBonus : Pay {
     std::string category = optional("category", "Up to 32 bytes, such as 'teamwork'");
 };
 
+api::PaymentIntake::Done send_payment(const Request& request) {
+    return [send = request.send](const Outcome<payments::Accepted>& result) {
+        result ? static_cast<void>(send(result->payments[0])) : send.reject(result.error());
+    };
+}
+
 Outcome<api::Sent<Payment>> post_transfer(Request& request, const Transfer& in) {
-    TRY_VOID(request.context.intake.pay(
-        request.caller(),
-        {.users = {in.to},
-         .amount = in.coins,
-         .note = in.message,
-         .idempotency_key = request.idempotency_key()},
-        [send = request.send](const Outcome<payments::Accepted>& paid) {
-            paid ? static_cast<void>(send(paid->payments[0])) : send.reject(paid.error());
-        }));
+    TRY_VOID(request.context.intake.pay(request.caller(),
+                                        {.users = {in.to},
+                                         .amount = in.coins,
+                                         .note = in.message,
+                                         .idempotency_key = request.idempotency_key()},
+                                        send_payment(request)));
     return api::Sent<Payment>{};
 }
 
 Outcome<api::Sent<Payment>> post_bonus(Request& request, const SingleBonus& in) {
-    // Clients of this route expect a failed payment if the allowance is too small.
-    Payment rejected{.kind = payments::Kind::bonus,
-                     .receiver = in.to,
-                     .amount = in.coins,
-                     .category = in.category,
-                     .note = in.message,
-                     .state = Payment::State::failed,
-                     .created_ms = store::now_ms()};
-    TRY_VOID(request.context.intake.give_bonus(
-        {.giver = request.caller(),
-         .recipients = {in.to},
-         .amount = in.coins,
-         .category = in.category,
-         .message = in.message,
-         .idempotency_key = request.idempotency_key()},
-        [send = request.send, rejected](const Outcome<payments::Accepted>& given) mutable {
-            if (given || given.error().code == ALLOWANCE_EXCEEDED) {
-                rejected.failure = given ? Message() : given.error().text;
-                send(given ? given->payments[0] : rejected);
-            } else {
-                send.reject(given.error());
-            }
-        }));
+    TRY_VOID(request.context.intake.give_bonus({.giver = request.caller(),
+                                                .recipients = {in.to},
+                                                .amount = in.coins,
+                                                .category = in.category,
+                                                .message = in.message,
+                                                .idempotency_key = request.idempotency_key(),
+                                                .fails_in_ledger = true},
+                                               send_payment(request)));
     return api::Sent<Payment>{};
 }
 
@@ -92,7 +80,7 @@ void add_payment_routes(api::Routes& routes) {
                 {.key = Key::required, .scope = "pay", .uses_intake = true});
     routes.post("/api/bonuses", Access::user, "giveBonus", post_bonus,
                 "Give another user a bonus from your allowance",
-                {.details = "If the allowance is too small, the payment is failed and has no ID.",
+                {.details = "If the allowance is too small, the payment fails.",
                  .key = Key::required,
                  .scope = "bonus",
                  .uses_intake = true});

@@ -16,7 +16,8 @@ void add_proof_routes(api::Routes& routes);
 struct TimeRange : api::Input {
     HistoryFilter range{
         .from_ms =
-            number("from", "The start of the time range, inclusive", 0, INT64_MAX).value_or(0),
+            number("from", "The start of the range in Unix milliseconds, inclusive", 0, INT64_MAX)
+                .value_or(0),
         .to_ms = number("to", "Its end, exclusive", 0, INT64_MAX).value_or(INT64_MAX),
         .before = optional("before", "The field 'cursor' of the last entry on the previous page")};
 };

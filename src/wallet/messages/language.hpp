@@ -15,8 +15,8 @@ struct Language {
 
 /// Returns all languages, English first.
 [[nodiscard]] std::vector<Language> languages();
-/// Returns their codes, separated by "|".
-[[nodiscard]] std::string language_codes();
+/// Returns their codes as one text.
+[[nodiscard]] std::string language_codes(std::string_view separator = "|");
 /// Returns the language with this code, or nothing if the wallet lacks it.
 [[nodiscard]] std::optional<Language> language_from(std::string_view code);
 

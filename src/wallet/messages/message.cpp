@@ -59,10 +59,10 @@ std::vector<Language> languages() {
     return out;
 }
 
-std::string language_codes() {
+std::string language_codes(std::string_view separator) {
     std::string out;
     for (const Catalog& catalog : catalogs()) {
-        out.append(out.empty() ? "" : "|").append(catalog.language);
+        out.append(out.empty() ? "" : separator).append(catalog.language);
     }
     return out;
 }

@@ -65,7 +65,9 @@ Message recognize(std::string_view text, size_t& budget) {
                 out.emplace_back(entry.id, entry.text);
             }
         }
-        std::ranges::stable_sort(out, std::greater{}, precedence_of);
+        std::ranges::sort(out, [](const StoredPattern& a, const StoredPattern& b) {
+            return std::pair(precedence_of(b), a.first) < std::pair(precedence_of(a), b.first);
+        });
         return out;
     }();
     const size_t cost = std::max(text.size(), ATTEMPT_BYTES_MIN);

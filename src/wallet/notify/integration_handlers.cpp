@@ -125,8 +125,12 @@ std::string host_of(const std::string& url) {
     return parse_url(url).value_or(UrlParts{}).host;
 }
 
-/// Ignores the page, because one has all webhooks.
-Outcome<store::Page<ShownWebhook>> get_webhooks(Request& request, const api::Paging&) {
+struct WebhookPage : api::Input {
+    std::string after = optional("after", "Ignored, because one page has all webhooks");
+    std::optional<uint64_t> limit = number("limit", "Ignored", 0, INT32_MAX);
+};
+
+Outcome<store::Page<ShownWebhook>> get_webhooks(Request& request, const WebhookPage&) {
     TRY(auto webhooks, list_webhooks(request.database));
     store::Page<ShownWebhook> out{api::views_of<ShownWebhook>(std::move(webhooks))};
     for (ShownWebhook& webhook : out.items) {

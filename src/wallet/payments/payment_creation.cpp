@@ -422,13 +422,15 @@ class PaymentBatch {
             }
             sum.transferred = sum.transferred + draft.request().amount;
         } else if (sum.allowance) {
-            if (draft.request().amount > *sum.allowance / uint256(count)) {
+            if (draft.order->allowance &&
+                draft.request().amount > *sum.allowance / uint256(count)) {
                 return fail(ALLOWANCE_EXCEEDED,
                             msg::allowance_too_small(
                                 {.amount = money::format_amount(*sum.allowance, coin_.decimals),
                                  .symbol = coin_.symbol}));
             }
-            sum.allowance = *sum.allowance - draft.request().amount * uint256(count);
+            sum.allowance =
+                *sum.allowance - std::min(*sum.allowance, draft.request().amount * uint256(count));
         }
         sum.count += count;
         return {};

@@ -1,4 +1,5 @@
-// Tests which key signs a payroll. tests/e2e/wallet/payroll-key.mjs tests the same against a ledger.
+// Tests which key signs a payroll. tests/e2e/wallet/payroll-key.mjs tests the same against a
+// ledger.
 #include <wallet/payroll/payroll_key.hpp>
 
 #include <common/base/hex.hpp>

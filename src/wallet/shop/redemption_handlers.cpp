@@ -65,7 +65,7 @@ Outcome<Page<ShownRedemption>> settled_page(
         stale != page.items.end()) {
         const bool has_finished = stale->stored_status == RedemptionStatus::paying ||
                                   stale->stored_status == RedemptionStatus::refunding;
-        request.context.await_job(has_finished ? REDEMPTION_JOB : RESTORE_JOB);
+        request.context.try_await_job(has_finished ? REDEMPTION_JOB : RESTORE_JOB);
         TRY(page, read());
     }
     return Page<ShownRedemption>{api::views_of<ShownRedemption>(std::move(page.items)),
@@ -122,7 +122,8 @@ struct Month : api::Input {
 };
 
 Outcome<net::HttpResponse> get_redemptions_csv(Request& request, const Month& in) {
-    request.context.await_job(RESTORE_JOB);
+    // Without the job, the file could lack a refund that a database restore has lost.
+    TRY_VOID(request.context.await_job(RESTORE_JOB, 20'000));
     TRY(const money::Table table,
         export_redemptions(services_for(request), in.month, request.language()));
     return api::csv_download(table, fmt::format("redemptions-{}.csv", in.month));
@@ -147,6 +148,7 @@ void add_redemption_routes(api::Routes& routes) {
     routes.get("/api/admin/redemptions.csv", Access::admin, "exportRedemptions",
                get_redemptions_csv, "Export a month's redemptions and refunds for payroll",
                {.details = "A refund is a line of the month in which it was made.",
+                .reads_ledger = true,
                 .content_type = "text/csv"});
 }
 

@@ -89,6 +89,12 @@ struct PostId : api::Input {
 
 Outcome<Post> get_post(Request& request, const PostId& in) {
     TRY_VOID(catch_up(request));
+    if (auto post = find_post(request.database, request.caller(), in.id);
+        post || is_post_index_current(request.database).value_or(true)) {
+        return post;
+    }
+    // Another instance may have reported the post as done a moment before the index has it.
+    request.context.try_await_job(POST_INDEX_JOB);
     return find_post(request.database, request.caller(), in.id);
 }
 
@@ -97,7 +103,7 @@ Outcome<Post> get_post(Request& request, const PostId& in) {
 Outcome<void> catch_up(const Request& request) {
     TRY(const bool is_due, has_post_refreshes(request.database));
     if (is_due) {
-        request.context.await_job(POST_INDEX_JOB);
+        request.context.try_await_job(POST_INDEX_JOB);
     }
     return {};
 }

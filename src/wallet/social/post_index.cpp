@@ -1,5 +1,6 @@
 #include <wallet/social/post_index.hpp>
 
+#include <common/base/hex.hpp>
 #include <wallet/payments/entries.hpp>
 #include <wallet/social/totals.hpp>
 #include <wallet/store/events.hpp>

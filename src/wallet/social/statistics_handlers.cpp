@@ -41,7 +41,7 @@ Outcome<ShownOverview> get_overview(Request& request, const Months& in) {
     TRY_VOID(catch_up(request));
     TRY(uint64_t changes, count_supply_changes(database));
     if (changes != 0) {
-        request.context.await_job(SUPPLY_JOB);
+        request.context.try_await_job(SUPPLY_JOB);
         TRY(changes, count_supply_changes(database));
     }
     TRY(const bool posts_current, is_post_index_current(database));

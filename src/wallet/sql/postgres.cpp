@@ -154,6 +154,7 @@ class Postgres final : public Database {
     DbResult<std::vector<ExecutionResults>> run_together(
         std::vector<Statement> statements) override {
         for (Statement& statement : statements) {
+            TRY_VOID(check_allowed(statement.text));
             TRY_VOID(check_values(statement.executions));
         }
         if (std::ranges::all_of(statements, &Executions::empty, &Statement::executions)) {

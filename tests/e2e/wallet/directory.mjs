@@ -242,6 +242,9 @@ await suite("the wallet's directory", async () => {
         assert.deepEqual((await scim('GET', admins)).members.map(({ value }) => value), [hal.id]);
         assert.deepEqual(await found('/Groups', `id eq "${audit.id}" and members[value eq "${ida.id}"]`), [audit.id]);
         assert.deepEqual(await found('/Groups', `id eq "${audit.id}" and members eq "${hal.id}"`), []);
+        for (const filter of ['members pr', 'members ne "x"', `members.value co "${ida.id.slice(1)}"`]) {
+            assert.ok((await found('/Groups', filter)).includes(audit.id), filter);
+        }
         assert.deepEqual(await found('/Users', `groups.value eq "${audit.id}"`), [ida.id]);
         await scim('DELETE', `/Groups/${audit.id}`);
         assert.deepEqual(await roles(), ['admin', 'user']);

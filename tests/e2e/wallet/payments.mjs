@@ -72,7 +72,7 @@ await suite("the wallet's API", async () => {
             async () => { const feed = await daichi.get('/api/feed'); return feed.length && feed; });
         check(told.message === 'Stayed until the sun came up' && told.from === 'Emi' && told.to === 'Chidori'
             && told.category === 'help', JSON.stringify(told));
-        await refused(/your allowance is too small: you have 980\.00 SUN left/, 400, emi.post('/api/bonuses', { to: chidori.id, amount: '981', message: 'x' }, 'too much')
+        await refused(/bonus allowance exceeded: 980\.00 remains/, 400, emi.post('/api/bonuses', { to: chidori.id, amount: '981', message: 'x' }, 'too much')
             .then((payment) => { throw Object.assign(new Error(payment.failure),
                 { status: payment.state === 'failed' ? 400 : 0 }); }));
     });

@@ -197,7 +197,7 @@ await suite("the wallet's users", async () => {
         assert.match((await command('UANN', 'help')).text, /\/sun @colleague/);
         assert.match((await command('UANN', '@cat 5 x')).text, /recipient is not clear/);
         assert.match((await command('UANN', '<@UCAT|cat> 5 x')).text, /has not linked/);
-        assert.match((await command('UANN', '<@UBEN> 101 x')).text, /not given|failed/);
+        assert.match((await command('UANN', '<@UBEN> 101 x')).text, /not given/);
         const given = await command('UANN', '<@UBEN|ben>\u00a0５ #idea R&amp;D in <#C1|general>');
         assert.equal(given.response_type, 'in_channel');
         assert.equal(given.text, 'Ann Aster gives &lt;!channel&gt; Ben 5.00 SUN: R&amp;D in #general');

@@ -1,5 +1,6 @@
-// Tests debug_storageRangeAt, debug_dumpBlock and debug_dumpAddress. tests/e2e/node/large-results.mjs
-// tests them on a stored state, where some addresses and keys are unknown.
+// Tests debug_storageRangeAt, debug_dumpBlock and debug_dumpAddress.
+// tests/e2e/node/large-results.mjs tests them on a stored state, where some addresses and keys are
+// unknown.
 #include <common/base/hex.hpp>
 #include <common/crypto/keccak.hpp>
 #include <server/rpc/testing/fixture.hpp>
