@@ -3,9 +3,9 @@
 #include <wallet/social/error_codes.hpp>
 #include <wallet/social/posts.hpp>
 #include <wallet/store/events.hpp>
-#include <wallet/users/company.hpp>
 
 #include <fmt/format.h>
+
 #include <algorithm>
 
 namespace otento::social {
@@ -30,8 +30,9 @@ Outcome<api::Bonus> bonus_for_post(sql::Database& database, const User& giver,
         .fields = {"post", post.amount.to_decimal(), post.value, post.message}};
     terms.fields.insert(terms.fields.end(), post.recipients.begin(), post.recipients.end());
     if (!post.value.empty()) {
-        TRY(const users::Company company, users::read_company(database));
-        if (std::ranges::count(company.values, post.value, &users::CompanyValue::id) == 0) {
+        TRY(const auto value,
+            database.run("SELECT 1 FROM company_values WHERE id = $1", {post.value}));
+        if (value.empty()) {
             terms.objection.emplace(INVALID_REQUEST, msg::value_unknown());
         }
     }

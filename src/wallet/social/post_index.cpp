@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <set>
 #include <utility>
 
@@ -16,9 +17,11 @@ namespace {
 
 /// The most bonuses of each kind of work in one database transaction, for which payments wait.
 constexpr int64_t INDEX_BATCH = 100;
+/// The most new bonuses in one database transaction. A larger batch writes fewer pages per bonus.
+constexpr int64_t NEW_BATCH = 500;
 /// The most batches of new bonuses for which the indexer waits. They cover all requests in
 /// progress.
-constexpr int NEW_BATCHES_MAX = 20;
+constexpr int NEW_BATCHES_MAX = 4;
 /// The most bonuses that are checked for changes while a request waits. It must exceed the size of
 /// a post.
 constexpr int64_t REQUEST_REFRESH_BATCH = 50;
@@ -68,7 +71,8 @@ constexpr std::string_view UPSERT_BONUS = R"(
 constexpr std::string_view GROUP_POST = R"(
     UPDATE post_bonuses
     SET post_entry = (SELECT min(entry + 0) FROM post_bonuses WHERE post = $1 AND emoji = '')
-    WHERE post = $1 AND emoji = '')";
+    WHERE post = $1 AND emoji = ''
+      AND post_entry + 0 <> (SELECT min(entry + 0) FROM post_bonuses WHERE post = $1 AND emoji = ''))";
 
 constexpr std::string_view SELECT_BONUS_LINKS = R"(
     SELECT l.post, l.emoji, (SELECT state FROM reversals WHERE tx = $1) AS reversal
@@ -123,9 +127,10 @@ IndexedBonus stored_bonus(const sql::Row& row) {
 
 /// Reads the batch of bonus entries that SELECT_NEWER or SELECT_OLDER finds next to `entry`.
 Outcome<std::vector<IndexedBonus>> read_bonus_entries(sql::Database& database,
-                                                      std::string_view statement, int64_t entry) {
-    TRY(const auto rows, database.run(statement, {entry / POSITIONS_PER_BLOCK,
-                                                  entry % POSITIONS_PER_BLOCK, INDEX_BATCH}));
+                                                      std::string_view statement, int64_t entry,
+                                                      int64_t limit) {
+    TRY(const auto rows,
+        database.run(statement, {entry / POSITIONS_PER_BLOCK, entry % POSITIONS_PER_BLOCK, limit}));
     std::vector<IndexedBonus> out;
     for (const sql::Row& row : rows) {
         out.push_back({.entry = row.number("block") * POSITIONS_PER_BLOCK + row.number("position"),
@@ -151,7 +156,7 @@ class IndexWriter {
             return add_older(INT64_MAX);
         }
         // The check comes after the read, so that it also detects a restore during the read.
-        TRY(auto newer, read_bonus_entries(database_, SELECT_NEWER, state.last));
+        TRY(auto newer, read_bonus_entries(database_, SELECT_NEWER, state.last, NEW_BATCH));
         TRY(const auto newest, read_lost(1));
         if (newest.empty()) {
             return add(std::move(newer));
@@ -168,7 +173,7 @@ class IndexWriter {
     }
 
     Outcome<void> add_older(int64_t entry) {
-        TRY(auto older, read_bonus_entries(database_, SELECT_OLDER, entry));
+        TRY(auto older, read_bonus_entries(database_, SELECT_OLDER, entry, INDEX_BATCH));
         return add(std::move(older));
     }
 
@@ -245,10 +250,14 @@ class IndexWriter {
     Outcome<void> complete(std::vector<IndexedBonus>& bonuses) {
         sql::Executions transactions;
         sql::Executions addresses;
+        std::map<std::string, size_t> positions;
         for (const IndexedBonus& bonus : bonuses) {
             transactions.push_back({bonus.transaction});
-            addresses.push_back({bonus.giver});
-            addresses.push_back({bonus.receiver});
+            for (const std::string& address : {bonus.giver, bonus.receiver}) {
+                if (positions.emplace(address, addresses.size()).second) {
+                    addresses.push_back({address});
+                }
+            }
         }
         TRY(const auto links, database_.run_each(SELECT_BONUS_LINKS, std::move(transactions)));
         TRY(const auto accounts, database_.run_each(SELECT_KEPT_ACCOUNT, std::move(addresses)));
@@ -273,11 +282,11 @@ class IndexWriter {
                     grouped_.insert(bonus.post);
                 }
             }
-            for (const sql::Row& account : accounts[2 * i]) {
+            for (const sql::Row& account : accounts[positions.at(bonus.giver)]) {
                 bonus.giver = account.text("address");
                 bonus.giver_department = account.text("department");
             }
-            for (const sql::Row& account : accounts[2 * i + 1]) {
+            for (const sql::Row& account : accounts[positions.at(bonus.receiver)]) {
                 bonus.receiver = account.text("address");
                 bonus.receiver_department = account.text("department");
             }
